@@ -1,5 +1,5 @@
 ernstfall_module(reports ernstfall_lang ernstfall_cluster ernstfall_history ernstfall_faults ernstfall_probes
-                 ernstfall_verdict ernstfall_analysis ernstfall_check PkgConfig::pugixml PkgConfig::sqlite3
+                 ernstfall_verdict ernstfall_analysis ernstfall_check PkgConfig::pugixml
                  ernstfall_remedy ernstfall_limits ernstfall_outage)
 
 include(assets/uplot.cmake)

@@ -1,150 +1,146 @@
 // assessment: assessment.json, schema version 1; docs/reference/json.md describes
 // every field. Sentences are English, whatever language other reports have.
-#include "harness/analysis/assess/assessment.h"
-
 #include "harness/analysis/assess/everyday.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {
 namespace {
 
-OrderedJson outage_json(const OutageValue& outage) {
-  return {{"lower_ms", or_null(outage.lower_ms)},
-          {"upper_ms", or_null(outage.upper_ms)},
-          {"outage_observed", outage.observed},
-          {"ended_by_test_ms", or_null(outage.ended_by_test_ms)}};
+void assessed_outage_fields(JsonFields& fields, const OutageValue& outage) {
+  fields("lower_ms", outage.lower_ms);
+  fields("upper_ms", outage.upper_ms);
+  fields("outage_observed", outage.observed);
+  fields("ended_by_test_ms", outage.ended_by_test_ms);
 }
 
-OrderedJson run_ref_json(const RunRef& run) {
-  return {{"run_id", run.run_id}, {"scenario", run.scenario}, {"folder", run.folder}};
+void run_link_fields(JsonFields& fields, const RunRow& run) {
+  fields("run_id", run.run_id);
+  fields("scenario", run.scenario);
+  fields("folder", run.folder);
 }
 
-OrderedJson need_json(const NeedResult& result) {
+void need_fields(JsonFields& fields, const NeedResult& result) {
   const bool alone = result.outcome != NeedOutcome::untested;
-  return {{"id", result.need.id()},
-          {"title", result.need.title()},
-          {"pair", result.need.is_pair()},
-          {"outcome", need_outcome_name(result.outcome)},
-          {"attended_outcome", need_outcome_name(result.attended)},
-          {"shortest", alone ? outage_json(result.best) : OrderedJson()},
-          {"longest", alone ? outage_json(result.worst) : OrderedJson()},
-          {"attended_longest",
-           result.with_operator ? outage_json(*result.with_operator) : OrderedJson()},
-          {"acknowledged", result.acknowledged},
-          {"lost", result.lost},
-          {"invariants_held", result.runs.empty() ? OrderedJson() : OrderedJson(result.safe)},
-          {"runs", json_list(result.runs, run_ref_json)},
-          {"left_out", result.left_out}};
+  fields("id", result.need.id());
+  fields("title", result.need.title());
+  fields("pair", result.need.is_pair());
+  fields("outcome", result.outcome);
+  fields("attended_outcome", result.attended);
+  fields.only_if(alone, "shortest", result.best, assessed_outage_fields);
+  fields.only_if(alone, "longest", result.worst, assessed_outage_fields);
+  fields("attended_longest", result.with_operator, assessed_outage_fields);
+  fields("acknowledged", result.acknowledged);
+  fields("lost", result.lost);
+  fields.only_if(!result.runs.empty(), "invariants_held", result.safe);
+  fields("runs", result.runs, run_link_fields);
+  fields("left_out", result.left_out, left_out_fields);
 }
 
-OrderedJson everyday_json(const EverydayResult& result) {
+void everyday_fields(JsonFields& fields, const EverydayResult& result) {
   const EverydayEntry& entry = everyday_entry(result.kind);
   const bool tested = !result.runs.empty();
-  return {{"id", entry.id},
-          {"title", Text(entry.title)},
-          {"judged", entry.is_judged},
-          {"steps", json_of(result.steps)},
-          {"downloads_longest", only_if(tested, outage_json(result.downloads))},
-          {"uploads_longest", only_if(tested, outage_json(result.uploads))},
-          {"resets", result.resets},
-          {"disturbed", only_if(tested, !result.harm.empty())},
-          {"lost", result.lost},
-          {"runs", json_list(result.runs, run_ref_json)}};
+  fields("id", entry.id);
+  fields("title", Text(entry.title));
+  fields("judged", entry.is_judged);
+  fields("steps", result.steps);
+  fields.only_if(tested, "downloads_longest", result.downloads, assessed_outage_fields);
+  fields.only_if(tested, "uploads_longest", result.uploads, assessed_outage_fields);
+  fields("resets", result.resets);
+  fields.only_if(tested, "disturbed", !result.harm.empty());
+  fields("lost", result.lost);
+  fields("runs", result.runs, run_link_fields);
 }
 
-OrderedJson year_part_json(const YearPart& part) {
-  static constexpr std::array<std::string_view, 3> kSources{"assumed", "stated", "journal"};
-  static constexpr std::array<std::string_view, 3> kNeeds{"nobody", "person", "repair"};
+void year_part_fields(JsonFields& fields, const YearPart& part) {
   const bool known = part.each.has_value();
   const Downtime each = part.each.value_or(Downtime());
-  return {{"id", part.id},
-          {"title", part.title},
-          {"key", year_event(part.event).key},
-          {"per_year", part.frequency.per_year},
-          {"source", kSources.at(static_cast<std::size_t>(part.frequency.source))},
-          {"needs", only_if(known, kNeeds.at(static_cast<std::size_t>(part.needs)))},
-          {"downloads_each_ms", only_if(known, each.downloads_ms)},
-          {"uploads_each_ms", only_if(known, each.uploads_ms)},
-          {"downloads_min", only_if(known, part.a_year().downloads_ms / kMsPerMinute)},
-          {"uploads_min", only_if(known, part.a_year().uploads_ms / kMsPerMinute)},
-          {"lost", part.lost}};
+  fields("id", part.id);
+  fields("title", part.title);
+  fields("key", year_event(part.event).key);
+  fields("per_year", part.frequency.per_year);
+  fields("source", part.frequency.source);
+  fields.only_if(known, "needs", part.needs);
+  fields.only_if(known, "downloads_each_ms", each.downloads_ms);
+  fields.only_if(known, "uploads_each_ms", each.uploads_ms);
+  fields.only_if(known, "downloads_min", part.a_year().downloads_ms / kMsPerMinute);
+  fields.only_if(known, "uploads_min", part.a_year().uploads_ms / kMsPerMinute);
+  fields("lost", part.lost);
 }
 
-OrderedJson rule_json(const RuleResult& result, const Assessment& assessment) {
+void rule_fields(JsonFields& fields, const RuleResult& result, const Assessment& assessment) {
   const RuleEntry& entry = rule_entry(result.rule);
-  OrderedJson evidence = OrderedJson::array();
-  for (const Statement& statement : result.statements)
-    evidence.push_back(
-        {{"state", rule_state_name(statement.state)},
-         {"fault", statement.need ? OrderedJson(assessment.needs[*statement.need].need.id())
-                                  : OrderedJson()},
-         {"text", statement.text},
-         {"run", statement.run ? run_ref_json(*statement.run) : OrderedJson()}});
-  return {{"id", entry.id},
-          {"title", Text(entry.title)},
-          {"needed_for", name_of(entry.needed)},
-          {"breaks", entry.breaks},
-          {"state", rule_state_name(result.state)},
-          {"waived", false},  // no rule is, but the key is promised
-          {"evidence", std::move(evidence)}};
+  fields("id", entry.id);
+  fields("title", Text(entry.title));
+  fields("needed_for", entry.needed);
+  fields("breaks", entry.breaks);
+  fields("state", named(kRuleVerdicts, result.state).name);
+  fields("waived", false);  // no rule is, but the key is promised
+  fields("evidence", result.statements, [&assessment](JsonFields& one, const RunFinding& found) {
+    one("state", named(kRuleVerdicts, found.verdict).name);
+    one.or_null("fault", found.need ? assessment.needs[*found.need].need.id() : "");
+    one("text", found.text);
+    one("run", found.run, run_link_fields);
+  });
 }
 
-OrderedJson next_json(const NextClass& next) {
-  OrderedJson gaps = OrderedJson::array();
-  for (const Gap& gap : next.gaps) {
-    OrderedJson options = OrderedJson::array();
-    for (const GapOption& option : gap.options)
-      options.push_back({{"what", option.what}, {"price", option.trade_off}});
-    gaps.push_back({{"rule", rule_entry(gap.rule).id},
-                    {"state", rule_state_name(gap.state)},
-                    {"missing", gap.missing},
-                    {"evidence", gap.evidence},
-                    {"options", std::move(options)}});
-  }
-  return {{"class", name_of(next.value)}, {"gaps", std::move(gaps)}};
+void gap_fields(JsonFields& fields, const Gap& gap) {
+  fields("rule", rule_entry(gap.rule).id);
+  fields("state", named(kRuleVerdicts, gap.state).name);
+  fields("missing", gap.missing);
+  fields("evidence", gap.evidence);
+  fields("options", gap.options, [](JsonFields& one, const GapOption& option) {
+    one("what", option.what);
+    one("price", option.trade_off);
+  });
 }
 
 }  // namespace
 
-OrderedJson year_json(const Year& year) {
-  return {{"downloads_min", year.sum().downloads_ms / kMsPerMinute},
-          {"uploads_min", year.sum().uploads_ms / kMsPerMinute},
-          {"unmeasured", year.unmeasured()},
-          {"with_loss", year.with_loss()},
-          {"reaction_ms", to_ms(year.config.reaction.count())},
-          {"repair_ms", to_ms(year.config.repair.count())},
-          {"parts", json_list(year.parts, year_part_json)}};
+void json_fields(JsonFields& fields, const Year& year) {
+  fields("downloads_min", year.sum().downloads_ms / kMsPerMinute);
+  fields("uploads_min", year.sum().uploads_ms / kMsPerMinute);
+  fields("unmeasured", year.unmeasured());
+  fields("with_loss", year.with_loss());
+  fields.ms("reaction_ms", year.config.reaction);
+  fields.ms("repair_ms", year.config.repair);
+  fields("parts", year.parts, year_part_fields);
+}
+
+void json_fields(JsonFields& fields, const Assessment& assessment) {
+  fields("schema_version", 1);
+  fields("cluster", assessment.cluster);
+  fields("class", assessment.cluster_class);
+  fields("at_most", assessment.at_most);
+  fields("why", sentences(assessment.why));
+  fields("target_ms", assessment.settings.target_ms);
+  fields("from", assessment.from_utc);
+  fields("to", assessment.to_utc);
+  fields("counted", assessment.counted);
+  fields("rules", assessment.rules, [&assessment](JsonFields& one, const RuleResult& rule) {
+    rule_fields(one, rule, assessment);
+  });
+  fields("faults", assessment.needs, need_fields);
+  fields("everyday", assessment.everyday, everyday_fields);
+  fields("year", assessment.year);
+  fields("single_points_of_failure", assessment.single_points,
+         [&assessment](JsonFields& one, const SinglePoint& point) {
+           one("component", point.component);
+           one("fault", assessment.needs[point.need].need.id());
+           one("text", point.why);
+           one("operator_helps", point.operator_helps);
+           one("run", point.run, run_link_fields);
+         });
+  fields("next", assessment.next, [](JsonFields& one, const NextClass& next) {
+    one("class", next.value);
+    one("gaps", next.gaps, gap_fields);
+  });
+  fields("left_out", assessment.left_out, left_out_fields);
+  fields("other_runs", assessment.other_runs, run_link_fields);
+  fields("differences", assessment.differences, difference_fields);
 }
 
 std::string render_json(const Assessment& assessment, const View& /*view*/) {
-  OrderedJson rules = OrderedJson::array();
-  for (const RuleResult& rule : assessment.rules) rules.push_back(rule_json(rule, assessment));
-  OrderedJson points = OrderedJson::array();
-  for (const SinglePoint& point : assessment.single_points)
-    points.push_back({{"component", point.component},
-                      {"fault", assessment.needs[point.need].need.id()},
-                      {"text", point.why},
-                      {"operator_helps", point.operator_helps},
-                      {"run", run_ref_json(point.run)}});
-  const OrderedJson root{{"schema_version", assessment.schema_version},
-                         {"cluster", assessment.cluster},
-                         {"class", name_of(assessment.cluster_class)},
-                         {"at_most", name_of(assessment.at_most)},
-                         {"why", sentences(assessment.why)},
-                         {"target_ms", or_null(assessment.settings.target_ms)},
-                         {"from", assessment.from_utc},
-                         {"to", assessment.to_utc},
-                         {"counted", assessment.counted},
-                         {"rules", std::move(rules)},
-                         {"faults", json_list(assessment.needs, need_json)},
-                         {"everyday", json_list(assessment.everyday, everyday_json)},
-                         {"year", year_json(assessment.year)},
-                         {"single_points_of_failure", std::move(points)},
-                         {"next", json_list(assessment.next, next_json)},
-                         {"left_out", assessment.left_out},
-                         {"other_runs", json_list(assessment.other_runs, run_ref_json)},
-                         {"differences", differences_json(assessment.differences)}};
-  return dump_json(root, 2);
+  return dump_json(json_of(assessment), 2);
 }
 
 }  // namespace ernstfall

@@ -1,99 +1,120 @@
 // comparison: a comparison as JSON, schema version 1; docs/reference/json.md.
-#include "harness/analysis/compare/comparison.h"
-
 #include "reports/json/parts.h"
 
 namespace ernstfall {
 namespace {
 
-OrderedJson measure_json(const Measure& measure) {
-  OrderedJson shift(nullptr);
-  if (measure.shift)
-    shift = {{"estimate", measure.shift->estimate},
-             {"lower", measure.shift->lower},
-             {"upper", measure.shift->upper},
-             {"confidence", kShiftConfidence}};
-  return {{"name", measure.name()},
-          {"kind", measure_kind_name(measure.kind)},
-          {"unit", measure.is_time() ? "ms" : "count"},
-          {"outcome", compare_outcome_name(measure.outcome)},
-          {"decides", measure.decides},
-          {"better", measure.better},
-          {"after_test", measure.after_test},
-          {"base", measure.base},
-          {"candidate", measure.candidate},
-          {"shift", std::move(shift)},
-          {"cliffs_delta", or_null(measure.delta)},
-          {"p", or_null(measure.p)},
-          {"alpha", measure.alpha},
-          {"tolerance", measure.tolerance},
-          {"rule_out", measure.rule_out},
-          {"repeats_enough", or_null(measure.repeats)},
-          {"repeats_least", or_null(measure.repeats_least)},
-          {"note", measure.note}};
+void median_shift_fields(JsonFields& fields, const Shift& shift) {
+  fields("estimate", shift.estimate);
+  fields("lower", shift.lower);
+  fields("upper", shift.upper);
+  fields("confidence", kShiftConfidence);
 }
 
-OrderedJson threshold_json(const std::optional<ThresholdShift>& shift) {
-  if (!shift) return nullptr;
-  const auto side = [](const ThresholdSide& one) {
-    if (one.suite_id.empty()) return OrderedJson();
-    return OrderedJson{{"suite", one.suite_id},          {"end", one.ended},
-                       {"last_held", or_null(one.held)}, {"first_failed", or_null(one.failed)},
-                       {"confirmed", one.confirmed},     {"trials", one.trials}};
-  };
-  return {{"vary", shift->vary},
-          {"fault", shift->fault},
-          {"base", side(shift->base)},
-          {"candidate", side(shift->candidate)},
-          {"earlier_percent",
-           {{"lower", or_null(shift->lower_percent)}, {"upper", or_null(shift->upper_percent)}}},
-          {"better", shift->better},
-          {"note", shift->note}};
+void measure_fields(JsonFields& fields, const Measure& measure) {
+  fields("name", measure.name());
+  fields("kind", measure.kind);
+  fields("unit", measure.is_time() ? "ms" : "count");
+  fields("outcome", named(kComparisonVerdicts, measure.outcome).name);
+  fields("decides", measure.decides);
+  fields("better", measure.better);
+  fields("after_test", measure.after_test);
+  fields("base", measure.base);
+  fields("candidate", measure.candidate);
+  fields("shift", measure.shift, median_shift_fields);
+  fields("cliffs_delta", measure.delta);
+  fields("p", measure.p);
+  fields("alpha", measure.alpha);
+  fields("tolerance", measure.tolerance);
+  fields("rule_out", measure.rule_out);
+  fields("repeats_enough", measure.repeats);
+  fields("repeats_least", measure.repeats_least);
+  fields("note", measure.note);
 }
 
-OrderedJson scenario_json(const ScenarioComparison& comparison) {
-  OrderedJson environment = OrderedJson::array();
-  for (const EnvironmentDifference& difference : comparison.environment)
-    environment.push_back({{"key", difference.key},
-                           {"base", difference.base},
-                           {"candidate", difference.candidate},
-                           {"other_test", difference.other_test}});
-  return {{"scenario", comparison.scenario},
-          {"title", comparison.title},
-          {"outcome", compare_outcome_name(comparison.outcome)},
-          {"reasons", comparison.reasons},
-          {"repeats_enough", or_null(comparison.repeats)},
-          {"repeats_least", or_null(comparison.repeats_least)},
-          {"base_runs", comparison.base_runs},
-          {"candidate_runs", comparison.candidate_runs},
-          {"base_left_out", comparison.base_left_out},
-          {"candidate_left_out", comparison.candidate_left_out},
-          {"environment", std::move(environment)},
-          {"environment_more", comparison.environment_more},
-          {"measures", json_list(comparison.measures, measure_json)},
-          {"threshold", threshold_json(comparison.threshold)}};
+void threshold_side_fields(JsonFields& fields, const ThresholdSide& side) {
+  fields("suite", side.suite_id);
+  fields("end", side.ended);
+  fields.or_null("last_held", side.held);
+  fields.or_null("first_failed", side.failed);
+  fields("confirmed", side.confirmed);
+  fields("trials", side.trials);
 }
 
-OrderedJson tolerance_json(const Tolerance& tolerance) {
-  return {{"percent", tolerance.percent}, {"at_least_ms", tolerance.at_least_ms}};
+void threshold_shift_fields(JsonFields& fields, const ThresholdShift& shift) {
+  fields("vary", shift.vary);
+  fields("fault", shift.fault);
+  for (const auto& [key, side] : {std::pair("base", &shift.base), {"candidate", &shift.candidate}})
+    fields.only_if(!side->suite_id.empty(), key, *side, threshold_side_fields);
+  fields.object("earlier_percent", [&shift](JsonFields& earlier) {
+    earlier("lower", shift.lower_percent);
+    earlier("upper", shift.upper_percent);
+  });
+  fields("better", shift.better);
+  fields("note", shift.note);
+}
+
+void both_sides_fields(JsonFields& fields, const EnvironmentDifference& difference) {
+  fields("key", difference.key);
+  fields("base", difference.base);
+  fields("candidate", difference.candidate);
+  fields("other_test", difference.other_test);
+}
+
+void compared_scenario_fields(JsonFields& fields, const ScenarioComparison& one) {
+  fields("scenario", one.scenario);
+  fields("title", one.title);
+  fields("outcome", named(kComparisonVerdicts, one.outcome).name);
+  fields("reasons", one.reasons);
+  fields("repeats_enough", one.repeats);
+  fields("repeats_least", one.repeats_least);
+  fields("base_runs", one.base_runs);
+  fields("candidate_runs", one.candidate_runs);
+  fields("base_left_out", one.base_left_out, left_out_fields);
+  fields("candidate_left_out", one.candidate_left_out, left_out_fields);
+  fields("environment", one.environment, both_sides_fields);
+  fields("environment_more", one.environment_more);
+  fields("measures", one.measures, measure_fields);
+  fields("threshold", one.threshold, threshold_shift_fields);
+}
+
+void tolerance_fields(JsonFields& fields, const Tolerance& tolerance) {
+  fields("percent", tolerance.percent);
+  fields("at_least_ms", tolerance.at_least_ms);
+}
+
+void compare_settings_fields(JsonFields& fields, const CompareSettings& settings) {
+  fields("tolerance", settings.tolerance, tolerance_fields);
+  fields("rule_out", settings.ruled_out(), tolerance_fields);
+  fields("lost_tolerance", settings.lost_tolerance);
+  fields("accept_scenario_changes", settings.accept_scenario_changes);
+  fields("false_alarms", settings.false_alarms);
 }
 
 }  // namespace
 
+void left_out_fields(JsonFields& fields, const RunFinding& out) {
+  fields("run_id", out.run->run_id);
+  fields("why", out.text);
+  fields("may_hide", out.run->may_hide);
+}
+
+void difference_fields(JsonFields& fields, const EnvironmentDifference& difference) {
+  fields("key", difference.key);
+  fields("values", difference.base);
+}
+
+void json_fields(JsonFields& fields, const ComparisonReport& report) {
+  fields("schema_version", 1);
+  fields("outcome", named(kComparisonVerdicts, report.outcome).name);
+  fields("base", report.base);
+  fields("candidate", report.candidate);
+  fields("settings", report.settings, compare_settings_fields);
+  fields("scenarios", report.scenarios, compared_scenario_fields);
+}
+
 std::string render_json(const ComparisonReport& report, const View& /*view*/) {
-  const CompareSettings& settings = report.settings;
-  const OrderedJson root{{"schema_version", report.schema_version},
-                         {"outcome", compare_outcome_name(report.outcome)},
-                         {"base", report.base},
-                         {"candidate", report.candidate},
-                         {"settings",
-                          {{"tolerance", tolerance_json(settings.tolerance)},
-                           {"rule_out", tolerance_json(settings.ruled_out())},
-                           {"lost_tolerance", settings.lost_tolerance},
-                           {"accept_scenario_changes", settings.accept_scenario_changes},
-                           {"false_alarms", settings.false_alarms}}},
-                         {"scenarios", json_list(report.scenarios, scenario_json)}};
-  return dump_json(root, 2);
+  return dump_json(json_of(report), 2);
 }
 
 }  // namespace ernstfall

@@ -4,24 +4,30 @@
 #include "reports/json/parts.h"
 
 namespace ernstfall {
+namespace {
+
+void gate_scenario_fields(JsonFields& fields, const GateScenario& scenario) {
+  fields("scenario", scenario.name);
+  fields("before", scenario.before);
+  fields("now", scenario.now);
+}
+
+void gate_fields(JsonFields& fields, const GateReport& gate) {
+  fields("schema_version", 1);
+  fields("cluster", gate.cluster);
+  fields("outcome", named(kGateVerdicts, gate.outcome).name);
+  fields("repeats", gate.repeats);
+  fields("changes", gate.plan.changes);
+  fields("scenarios", gate.plan.scenarios, gate_scenario_fields);
+  fields("check", OrderedJson::parse(render_json(gate.check)));
+  fields("trial", gate.trial);
+  fields("comparison", gate.comparison);
+}
+
+}  // namespace
 
 std::string render_json(const GateReport& gate, const View& /*view*/) {
-  OrderedJson scenarios = OrderedJson::array();
-  for (const GateScenario& scenario : gate.plan.scenarios)
-    scenarios.push_back(
-        {{"scenario", scenario.name}, {"before", scenario.before}, {"now", scenario.now}});
-  const OrderedJson root{
-      {"schema_version", 1},
-      {"cluster", gate.cluster},
-      {"outcome", gate_outcome_name(gate.outcome)},
-      {"repeats", gate.repeats},
-      {"changes", gate.plan.changes},
-      {"scenarios", std::move(scenarios)},
-      {"check", OrderedJson::parse(render_json(gate.check))},
-      {"trial", json_of(gate.trial)},
-      {"comparison",
-       gate.comparison ? OrderedJson::parse(render_json(*gate.comparison)) : OrderedJson()}};
-  return dump_json(root, 2);
+  return dump_json(json_of(gate, gate_fields), 2);
 }
 
 }  // namespace ernstfall

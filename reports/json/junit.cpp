@@ -82,6 +82,10 @@ bool add_run_case(pugi::xml_node suite, const RunReport& report) {
 
 }  // namespace
 
+std::string render_json(const RunReport& report, const View& /*view*/) {
+  return dump_json(result_json(report), 2);
+}
+
 std::string render_junit(const RunReport& report) {
   std::size_t failures = 0;
   std::size_t errors = 0;

@@ -1,4 +1,6 @@
 // night_metrics: night metrics for Prometheus, as a node exporter text file.
+#include "reports/json/night_metrics.h"
+
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -6,7 +8,6 @@
 
 #include "harness/analysis/night/night.h"
 #include "harness/foundation/core/files.h"
-#include "reports/json/night.h"
 
 namespace ernstfall {
 namespace {

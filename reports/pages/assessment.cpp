@@ -16,7 +16,7 @@ namespace {
 // with what it is at most, where it is unknown
 Text meaning_of(const Assessment& assessment) {
   if (assessment.cluster_class == ClusterClass::data_ha &&
-      assessment.has(AssessRule::unattended, RuleState::met))
+      assessment.has(AssessRule::unattended, Verdict::pass))
     return Msg::run_class_data_ha_unattended;
   const Text meaning = class_meaning(assessment.cluster_class);
   if (assessment.cluster_class != ClusterClass::unknown) return meaning;
@@ -72,8 +72,8 @@ Text copies_text(const NeedResult& result) {
 // The loss rate that this many clean runs rule out; empty if writes were lost or never read back.
 Text repeats_text(const Assessment& assessment) {
   // Even a loss in a run that does not count, or under another fault.
-  const bool lost = assessment.has(AssessRule::service_loss, RuleState::not_met) ||
-                    assessment.has(AssessRule::block_loss, RuleState::not_met);
+  const bool lost = assessment.has(AssessRule::service_loss, Verdict::fail) ||
+                    assessment.has(AssessRule::block_loss, Verdict::fail);
   if (assessment.loss_known == 0 || lost) return {};
   // 95 % bound after n runs without a loss: 1 - 0.05^(1/n) (Clopper-Pearson).
   const double n = static_cast<double>(assessment.loss_known);
@@ -94,14 +94,8 @@ Text no_single_points(const Assessment& assessment) {
 Text other_runs_text(const Assessment& assessment) {
   if (assessment.other_runs.empty()) return {};
   std::vector<Text> names;
-  for (const RunRef& run : assessment.other_runs) names.emplace_back(run.scenario);
+  for (const Row& run : assessment.other_runs) names.emplace_back(run->scenario);
   return {Msg::assess_other_runs_about, {std::move(names)}};
-}
-
-Tone tone_of(RuleState state) {
-  return state == RuleState::met       ? Tone::good
-         : state == RuleState::not_met ? Tone::bad
-                                       : Tone::unclear;
 }
 
 Tone tone_of(ClusterClass value) {
@@ -121,7 +115,7 @@ Tone tone_of(ClusterClass value) {
 
 // Under a pair of faults only the data has to survive, not the service.
 Cell outcome_cell(const NeedResult& result) {
-  Cell cell(need_outcome_text(result.outcome), Tone::unclear);
+  Cell cell(words_for(result.outcome), Tone::unclear);
   if (result.outcome == NeedOutcome::served || result.outcome == NeedOutcome::by_itself)
     cell.tone = Tone::good;
   else if (result.outcome != NeedOutcome::untested && result.outcome != NeedOutcome::unclear)
@@ -131,21 +125,20 @@ Cell outcome_cell(const NeedResult& result) {
 }
 
 // Merges statements that report the same gap for several faults.
-std::vector<Statement> grouped(const std::vector<Statement>& statements) {
-  std::vector<Statement> shown;
-  for (const Statement& statement : statements) {
+std::vector<RunFinding> grouped(const std::vector<RunFinding>& statements) {
+  std::vector<RunFinding> shown;
+  for (const RunFinding& statement : statements) {
     const Msg id = statement.text.id;
     const bool of_run = id == Msg::evidence_unreadable;
     const bool joins = of_run || id == Msg::evidence_no_run ||
                        id == Msg::evidence_no_unattended_run || id == Msg::evidence_left_out ||
                        id == Msg::evidence_no_canary;
-    const auto same = std::ranges::find_if(shown, [&](const Statement& other) {
-      return joins && other.text.id == id &&
-             (!of_run || other.run->folder == statement.run->folder);
+    const auto same = std::ranges::find_if(shown, [&](const RunFinding& other) {
+      return joins && other.text.id == id && (!of_run || other.run == statement.run);
     });
     if (same == shown.end()) {
       shown.push_back(statement);
-      if (joins && !of_run) shown.back().run = std::nullopt;
+      if (joins && !of_run) shown.back().run = nullptr;
       continue;
     }
     auto& titles = std::get<std::vector<Text>>(same->text.values.front());
@@ -193,8 +186,8 @@ class AssessmentPage {
     return {Msg::day_title, {everyday_table(a_.everyday, view_)}};
   }
 
-  Link link_to(const RunRef& run) const {
-    return run_link(run.folder, run.has_page, run.scenario, view_);
+  Link link_to(const Row& run) const {
+    return run_link(run->folder, run->has_page, run->scenario, view_);
   }
 
   Section single_points() const {
@@ -218,7 +211,7 @@ class AssessmentPage {
     table.is_main = true;
     for (const NeedResult& result : a_.needs) {
       Cell runs{Text()};
-      for (const RunRef& run : result.runs) runs.links.push_back(link_to(run));
+      for (const Row& run : result.runs) runs.links.push_back(link_to(run));
       table.rows.push_back({result.need.title(), outcome_cell(result), cut_off_text(result),
                             with_operator_text(result), files_lost_text(result),
                             view_.brief() && result.safe ? Text() : copies_text(result),
@@ -229,23 +222,23 @@ class AssessmentPage {
 
   // Lists what is not met or untested, and only counts the rest.
   std::vector<Cell> gist(const RuleResult& result) const {
-    const auto is_met = [](const Statement& one) { return one.state == RuleState::met; };
+    const auto is_met = [](const RunFinding& one) { return one.verdict == Verdict::pass; };
     // If one of several ways is enough, the reader needs to see which one it was.
     const bool by_one_way =
-        result.state == RuleState::met && !std::ranges::all_of(result.statements, is_met);
+        result.state == Verdict::pass && !std::ranges::all_of(result.statements, is_met);
     std::vector<Cell> lines;
     std::size_t met = 0;
-    for (const Statement& statement : grouped(result.statements)) {
+    for (const RunFinding& statement : grouped(result.statements)) {
       if (is_met(statement) && !by_one_way) {
         ++met;
         continue;
       }
       Cell& line = lines.emplace_back(statement.text);
-      line.mark = is_met(statement)                        ? "✓"
-                  : statement.state == RuleState::untested ? "?"
-                  : by_one_way                             ? "–"
-                                                           : "✕";
-      if (statement.run) line.links = {link_to(*statement.run)};
+      line.mark = is_met(statement)                       ? "✓"
+                  : statement.verdict == Verdict::unknown ? "?"
+                  : by_one_way                            ? "–"
+                                                          : "✕";
+      if (statement.run) line.links = {link_to(statement.run)};
     }
     if (met > 0) lines.emplace_back(sentences("✓", {Msg::assess_and_met, {CountValue{met}}}));
     return lines;
@@ -256,16 +249,17 @@ class AssessmentPage {
     for (const RuleResult& result : a_.rules) {
       const RuleEntry& entry = rule_entry(result.rule);
       Table evidence{{}, {{Msg::assess_state}, {Msg::assess_evidence}, {Msg::assess_run}}};
-      for (const Statement& statement : result.statements) {
+      for (const RunFinding& statement : result.statements) {
         Cell run{Text()};
-        if (statement.run) run.links.push_back(link_to(*statement.run));
-        evidence.rows.push_back({{rule_state_text(statement.state), tone_of(statement.state)},
-                                 statement.text,
-                                 std::move(run)});
+        if (statement.run) run.links.push_back(link_to(statement.run));
+        evidence.rows.push_back(
+            {{named(kRuleVerdicts, statement.verdict).words, tone_of(statement.verdict)},
+             statement.text,
+             std::move(run)});
       }
       const Text needed(Msg::assess_needed_for, {std::string(name_of(entry.needed))});
-      all.conclusions.push_back({tone_of(result.state), rule_state_text(result.state), entry.id,
-                                 with_note(entry.title, needed), std::move(evidence),
+      all.conclusions.push_back({tone_of(result.state), named(kRuleVerdicts, result.state).words,
+                                 entry.id, with_note(entry.title, needed), std::move(evidence),
                                  gist(result)});
     }
     return {Msg::assess_rules, {std::move(all)}};
@@ -274,8 +268,8 @@ class AssessmentPage {
   static Section gaps(const NextClass& next) {
     Conclusions all;
     for (const Gap& gap : next.gaps) {
-      Conclusion one{tone_of(gap.state), rule_state_text(gap.state), rule_entry(gap.rule).id,
-                     gap.missing};
+      Conclusion one{tone_of(gap.state), named(kRuleVerdicts, gap.state).words,
+                     rule_entry(gap.rule).id, gap.missing};
       for (const GapOption& option : gap.options) {
         one.lines.push_back(
             with_notes(option.what, {labelled(Msg::assess_trade_off, option.trade_off)}));
@@ -288,8 +282,8 @@ class AssessmentPage {
 
   Section left_out() const {
     Items runs;
-    for (const LeftOutRun& run : a_.left_out)
-      runs.items.emplace_back(labelled(run.run_id, run.why));
+    for (const RunFinding& out : a_.left_out)
+      runs.items.emplace_back(labelled(out.run->run_id, out.text));
     return {Msg::assess_left_out, {std::move(runs)}};
   }
 

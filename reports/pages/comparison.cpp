@@ -24,8 +24,8 @@ Text signed_amount(const Measure& measure, double value) {
 
 // "ok", "better", "REGRESSION" ...
 Text measure_word(const Measure& measure) {
-  if (measure.outcome == CompareOutcome::regression) return Msg::cmp_m_regression;
-  if (measure.outcome == CompareOutcome::unknown) return Msg::unknown;
+  if (measure.outcome == Verdict::fail) return Msg::cmp_m_regression;
+  if (measure.outcome == Verdict::unknown) return Msg::unknown;
   return measure.better ? Msg::cmp_m_better : Msg::outcome_ok;
 }
 
@@ -131,12 +131,6 @@ std::vector<Text> rules_text(const ComparisonReport& report) {
           Msg::cmp_rule_intervals};
 }
 
-Tone tone_of(CompareOutcome outcome) {
-  return outcome == CompareOutcome::regression      ? Tone::bad
-         : outcome == CompareOutcome::no_regression ? Tone::good
-                                                    : Tone::unclear;
-}
-
 Table differences(const ScenarioComparison& comparison) {
   Table table{Msg::cmp_differs, {{{}}, {Msg::cmp_base}, {Msg::cmp_candidate}}};
   for (const EnvironmentDifference& difference : comparison.environment) {
@@ -149,10 +143,10 @@ Table differences(const ScenarioComparison& comparison) {
 
 Items left_out_runs(const ScenarioComparison& comparison) {
   Items items{Msg::overview_left_out, {}};
-  const auto side = [&items](Msg name, const std::vector<LeftOutRun>& runs) {
-    for (const LeftOutRun& run : runs)
+  const auto side = [&items](Msg name, const std::vector<RunFinding>& runs) {
+    for (const RunFinding& out : runs)
       items.items.emplace_back(
-          Text{Msg::cmp_left_out, {inner(Text(name)), run.run_id, inner(run.why)}});
+          Text{Msg::cmp_left_out, {inner(Text(name)), out.run->run_id, inner(out.text)}});
   };
   side(Msg::cmp_base, comparison.base_left_out);
   side(Msg::cmp_candidate, comparison.candidate_left_out);
@@ -230,7 +224,7 @@ Section scenario_section(const ScenarioComparison& comparison, const View& view)
                       : Text(Msg::labelled, {comparison.scenario, comparison.title});
   section.finding = {
       tone_of(comparison.outcome),
-      compare_outcome_text(comparison.outcome),
+      named(kComparisonVerdicts, comparison.outcome).words,
       {Msg::cmp_runs,
        {plain_number(comparison.base_runs), plain_number(comparison.candidate_runs)}}};
   std::vector<Part>& parts = section.parts;
@@ -266,7 +260,7 @@ Document page_of(const ComparisonReport& report, const View& view) {
   page.title = Msg::cmp_title;
   page.about = {{Msg::cmp_base, report.base}, {Msg::cmp_candidate, report.candidate}};
   page.finding = {tone_of(report.outcome),
-                  compare_outcome_text(report.outcome),
+                  named(kComparisonVerdicts, report.outcome).words,
                   {Msg::cmp_tolerance, {inner(tolerance_text(report.settings.tolerance))}}};
   for (const ScenarioComparison& comparison : report.scenarios)
     page.sections.push_back(scenario_section(comparison, view));

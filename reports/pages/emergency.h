@@ -1,8 +1,8 @@
 // emergency: the page for the drawer. It has to serve without the cluster and without Ernstfall.
 #pragma once
 
-#include "harness/analysis/archive/results.h"
 #include "harness/analysis/check/lint.h"
+#include "harness/analysis/table/summary.h"
 #include "reports/document.h"
 
 namespace ernstfall {

@@ -3,6 +3,7 @@
 
 #include "harness/foundation/lang/messages.h"
 #include "reports/pages/rehearsal.h"
+#include "reports/pages/run_words.h"
 #include "reports/render.h"
 
 namespace ernstfall {
@@ -12,18 +13,14 @@ Msg gate_meaning(const GateReport& gate) {
   if (gate.check.verdict() == LintOutcome::State::found) return Msg::gate_not_now;
   if (gate.check.verdict() == LintOutcome::State::unknown) return Msg::gate_not_asked;
   if (!gate.comparison)
-    return gate.outcome == GateOutcome::open ? Msg::gate_baseline : Msg::gate_too_few;
-  return gate.outcome == GateOutcome::open   ? Msg::gate_as_good
-         : gate.outcome == GateOutcome::shut ? Msg::gate_worse
-                                             : Msg::gate_not_enough;
+    return gate.outcome == Verdict::pass ? Msg::gate_baseline : Msg::gate_too_few;
+  return gate.outcome == Verdict::pass   ? Msg::gate_as_good
+         : gate.outcome == Verdict::fail ? Msg::gate_worse
+                                         : Msg::gate_not_enough;
 }
 
 Finding gate_finding(const GateReport& gate) {
-  const auto [tone, word] =
-      gate.outcome == GateOutcome::open   ? std::pair{Tone::good, Msg::gate_open}
-      : gate.outcome == GateOutcome::shut ? std::pair{Tone::bad, Msg::gate_shut}
-                                          : std::pair{Tone::unclear, Msg::cmp_unknown};
-  return {tone, word,
+  return {tone_of(gate.outcome), named(kGateVerdicts, gate.outcome).words,
           sentences(gate.trial ? gate.trial->summary : Text(),
                     gate.is_held_by_trial() ? Text() : gate_meaning(gate))};
 }

@@ -73,7 +73,7 @@ Items not_run_by_reason(const NightReport& night) {
     groups[{one.reason, one.detail}].push_back(one.scenario);
   Items list;
   for (const auto& [why, scenarios] : groups)
-    list.items.push_back(with_notes(with_note(not_run_text(why.first), join(scenarios, ", ")),
+    list.items.push_back(with_notes(with_note(words_for(why.first), join(scenarios, ", ")),
                                     recorded_lines(why.second)));
   return list;
 }
@@ -83,7 +83,7 @@ Table not_run_table(const NightReport& night) {
   table.caption = Msg::ni_not_run_caption;
   for (const NightPassedOver& one : night.passed_over)
     table.rows.push_back(
-        {one.scenario, with_notes(not_run_text(one.reason), recorded_lines(one.detail))});
+        {one.scenario, with_notes(words_for(one.reason), recorded_lines(one.detail))});
   return table;
 }
 
@@ -102,7 +102,7 @@ Document page_of(const NightReport& night, const View& view) {
   Document page;
   page.title = night_name(night);
   page.about = {{{}, UtcValue{night.started_utc}}};
-  page.finding = {tone_of(night.outcome), night_outcome_text(night.outcome), night_headline(night)};
+  page.finding = {tone_of(night.outcome), words_for(night.outcome), night_headline(night)};
   Section head;
   head.parts.emplace_back(Paragraph{night_rehearsal_text(night)});
   if (const Text ended = night_ended_text(night);

@@ -44,8 +44,8 @@ Text broke_text(const RunSummary& run) {
 }
 
 Text doubt_text(const NightDoubt& doubt) {
-  const bool slower = doubt.answer == compare_outcome_name(CompareOutcome::regression);
-  const bool as_before = doubt.answer == compare_outcome_name(CompareOutcome::no_regression);
+  const bool slower = doubt.answer == named(kComparisonVerdicts, Verdict::fail).name;
+  const bool as_before = doubt.answer == named(kComparisonVerdicts, Verdict::pass).name;
   return {slower      ? Msg::ni_doubt_slower
           : as_before ? Msg::ni_doubt_as_before
                       : Msg::ni_doubt_open,
@@ -85,10 +85,6 @@ std::vector<Text> night_check_texts(const NightReport& night, bool brief) {
 
 Text night_name(const NightReport& night) {
   return {Msg::ni_title, {night.cluster}};
-}
-
-Text night_outcome_text(NightOutcome outcome) {
-  return named(kNightOutcomes, outcome).words;
 }
 
 Tone tone_of(NightOutcome outcome) {
@@ -245,7 +241,7 @@ Text no_answer_text(const RunSummary& run) {
 }
 
 std::string night_title(const NightReport& night, Language language) {
-  return say(language, clauses(labelled(night_name(night), night_outcome_text(night.outcome)),
+  return say(language, clauses(labelled(night_name(night), words_for(night.outcome)),
                                night.shortages.empty() ? Text() : Msg::lim_night_title));
 }
 

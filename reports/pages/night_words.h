@@ -11,7 +11,6 @@ namespace ernstfall {
 // What the rehearsal found, or why it was not possible; empty if there was none.
 Text night_rehearsal_text(const NightReport& night);
 Text night_name(const NightReport& night);
-Text night_outcome_text(NightOutcome outcome);  // "GOOD", "NOT TESTED" ...
 Tone tone_of(NightOutcome outcome);
 Text night_headline(const NightReport& night);
 // Why it ended early, or never began; empty: it did neither.

@@ -1,6 +1,8 @@
 // overview: the page for many runs: the matrix first, then a chapter for each scenario.
 #include <filesystem>
+#include <map>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 #include "reports/document.h"
 #include "reports/pages/overview_chart.h"
@@ -12,6 +14,23 @@ namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
+
+// Each entry's section in the page: "s-kill-prod", then "s-kill-prod--2" if there are several.
+std::vector<std::string> overview_anchors(const Overview& overview) {
+  std::map<std::string, std::size_t> used;
+  std::vector<std::string> anchors;
+  for (const OverviewScenario& row : overview.scenarios) {
+    std::string anchor;
+    for (const char c : row.scenario) {
+      const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+      anchor += plain ? c : '-';
+    }
+    const std::size_t number = ++used["s-" + anchor];
+    anchors.push_back("s-" + anchor + (number > 1 ? "--" + std::to_string(number) : ""));
+  }
+  return anchors;
+}
+
 class OverviewPage {
  public:
   OverviewPage(const Overview& overview, const View& view)
@@ -33,7 +52,7 @@ class OverviewPage {
   }
 
  private:
-  Link link_to(const RunSummary& run, Text label) const {
+  Link link_to(const RunRow& run, Text label) const {
     return run_link(run.folder, run.has_page, std::move(label), view_);
   }
 
@@ -60,7 +79,7 @@ class OverviewPage {
       if (const Text version = version_text(row); !version.empty()) name.notes.push_back(version);
       if (o_.clusters.size() > 1) name.notes.push_back(cluster_name_text(row.cluster));
       for (const Text& note : row_notes(row)) name.notes.push_back(note);
-      const RunSummary& newest = newest_of(row);
+      const RunRow& newest = row.newest();
       table.rows.push_back(
           {std::move(name), outcome_cell(row), faults_cell(row), counted_text(row),
            outage_cell(row), latency_cell(row), lost_cell(row), redundancy_cell(row),
@@ -78,12 +97,14 @@ class OverviewPage {
     const std::vector<Text> notes = row_notes(row);
     if (!notes.empty()) section.finding.meaning = {Msg::name_only, {notes}};
     section.anchor = anchors_[i];
-    section.parts = {Facts{{{Msg::overview_cause, row.cause},
-                            {Msg::overview_effect, row.effect},
+    section.parts = {Facts{{{Msg::overview_cause, row.newest().cause},
+                            {Msg::overview_effect, row.newest().effect},
                             {Msg::col_fault, one_line(faults_cell(row))},
                             {Msg::overview_col_largest, one_line(largest_cell(row))}}},
                      changes(row)};
-    if (row.runs.size() > 1) section.parts.emplace_back(outage_chart(row.runs, view_.language));
+    if (row.runs.size() > 1)
+      section.parts.emplace_back(outage_chart(
+          pluck(row.runs, [](const Row& run) -> RunSummary { return *run; }), view_.language));
     section.parts.emplace_back(runs(row));
     section.parts.emplace_back(phases(row));
     section.parts.emplace_back(checks(row));
@@ -112,12 +133,15 @@ class OverviewPage {
                             Msg::run_cut_off, Msg::run_latency, Msg::run_lost, Msg::run_redundancy,
                             Msg::overview_col_class, Msg::overview_col_why_not})
       table.columns.push_back({title});
-    for (auto run = row.runs.rbegin(); run != row.runs.rend(); ++run)
-      table.rows.push_back({link_to(*run, run->run_id), started_text(*run), verdict_cell(*run),
-                            outage_cell(*run), latency_text(*run), lost_text(*run),
-                            run->readable ? redundancy_text(run->redundancy_ms, run->whole_at_end)
-                                          : Text(Msg::unknown),
-                            class_name_text(*run), run->counts ? Text() : run->why_not});
+    for (auto newest = row.runs.rbegin(); newest != row.runs.rend(); ++newest) {
+      const RunRow& run = **newest;
+      table.rows.push_back({link_to(run, run.run_id), started_text(run), verdict_cell(run),
+                            outage_cell(run), latency_text(run), lost_text(run),
+                            run.problem.empty()
+                                ? redundancy_text(run.redundancy_ms, run.is_whole_at_end())
+                                : Text(Msg::unknown),
+                            class_name_text(run), run.why_not});
+    }
     return table;
   }
 
@@ -129,8 +153,8 @@ class OverviewPage {
                  {Msg::overview_col_median, true},
                  {Msg::overview_col_max, true}}};
     table.caption = Msg::overview_phases_caption;
-    for (const OverviewMeasure& phase : row.phases)
-      table.rows.push_back({phase.name, CountValue{phase.values.n},
+    for (const SummedMeasure& phase : phases_of(row))
+      table.rows.push_back({phase_name(phase), CountValue{phase.values.n},
                             phase_time_text(phase.values.min), phase_time_text(phase.values.median),
                             phase_time_text(phase.values.max)});
     return table;
@@ -140,9 +164,9 @@ class OverviewPage {
     Conclusions all{view_.brief() ? Text() : Msg::overview_checks};
     for (const OverviewCheck& check : row.checks) {
       Table evidence{{}, {{}, {}}};
-      for (const OverviewFinding& finding : check.findings) {
-        const RunSummary& run = row.runs[finding.run];
-        Cell said(finding.message);
+      for (const RunFinding& finding : check.findings) {
+        const RunRow& run = *finding.run;
+        Cell said(finding.text);
         for (const Evidence& item : finding.evidence)
           said.notes.push_back(
               {Msg::overview_evidence_at,
@@ -158,7 +182,7 @@ class OverviewPage {
                                  check.name,
                                  counts_text(check),
                                  std::move(evidence),
-                                 {check.findings.front().message}});
+                                 {check.findings.front().text}});
     }
     return all;
   }
@@ -179,8 +203,8 @@ class OverviewPage {
     if (o_.left_out.empty())
       return {Msg::overview_left_out, {Paragraph{Msg::overview_left_out_none}}};
     Items runs;
-    for (const OverviewLeftOut& run : o_.left_out)
-      runs.items.push_back(with_notes(labelled(run.run_id, run.why), {run.scenario}));
+    for (const RunFinding& out : o_.left_out)
+      runs.items.push_back(with_notes(labelled(out.run->run_id, out.text), {out.run->scenario}));
     return {Msg::overview_left_out, {std::move(runs)}};
   }
 
@@ -189,11 +213,11 @@ class OverviewPage {
     table.caption = Msg::overview_clusters_caption;
     std::vector<Part> mixed;
     for (const OverviewCluster& cluster : o_.clusters) {
-      const Text name = cluster_name_text(cluster.name);
+      const Text name = cluster_name_text(cluster.cluster);
       const Text versions =
           cluster.versions.empty() ? Msg::unknown : Text(Msg::name_only, {version_texts(cluster)});
       table.rows.push_back(
-          {name, Text(Msg::x_of_y, {CountValue{cluster.counted}, CountValue{cluster.runs}}),
+          {name, Text(Msg::x_of_y, {CountValue{cluster.counted}, CountValue{cluster.runs.size()}}),
            versions});
       mixed.emplace_back(settings(cluster.differences, name));
       mixed.emplace_back(more(cluster.differences_more));

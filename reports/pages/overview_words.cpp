@@ -3,6 +3,7 @@
 
 #include <cmath>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_words.h"
@@ -88,8 +89,8 @@ Text headline_text(const Overview& overview) {
 Text dirty_alarm(const Overview& overview) {
   std::vector<std::string> runs;
   for (const OverviewScenario& row : overview.scenarios)
-    for (const RunSummary& run : row.runs)
-      if (run.verdict == RunVerdict::dirty) runs.push_back(run.run_id);
+    for (const Row& run : row.runs)
+      if (run->verdict == RunVerdict::dirty) runs.push_back(run->run_id);
   return runs.empty() ? Text() : Text(Msg::overview_dirty_alarm, {join(runs, ", ")});
 }
 
@@ -98,13 +99,13 @@ std::vector<Text> mixed_runs(const Overview& overview) {
   if (overview.clusters.size() > 1) {
     std::vector<Text> names;
     for (const OverviewCluster& cluster : overview.clusters)
-      names.push_back(cluster_name_text(cluster.name));
+      names.push_back(cluster_name_text(cluster.cluster));
     lines.push_back({Msg::overview_mixed_clusters, {CountValue{names.size()}, std::move(names)}});
   }
   for (const OverviewCluster& cluster : overview.clusters)
     if (!cluster.differences.empty())
       lines.push_back({Msg::overview_mixed_settings,
-                       {inner(cluster_name_text(cluster.name)),
+                       {inner(cluster_name_text(cluster.cluster)),
                         CountValue{cluster.differences.size() + cluster.differences_more},
                         inner(settings_text(cluster))}});
   for (const OverviewScenario& row : overview.scenarios)
@@ -142,8 +143,9 @@ Text row_name(const Overview& overview, const OverviewScenario& row) {
 
 std::vector<Text> row_notes(const OverviewScenario& row) {
   std::vector<Text> notes;
-  if (!row.title.empty() && row.title != row.scenario) notes.emplace_back(row.title);
-  if (row.attended) notes.emplace_back(Msg::run_attended);
+  const RunRow& run = row.newest();
+  if (!run.title.empty() && run.title != row.scenario) notes.emplace_back(run.title);
+  if (run.attended) notes.emplace_back(Msg::run_attended);
   return notes;
 }
 
@@ -164,7 +166,7 @@ Cell faults_cell(const OverviewScenario& row) {
 
 Cell outcome_cell(const OverviewScenario& row) {
   return with_notes({words_for(row.outcome), tone_of(row.outcome)},
-                    {outcomes_text(row.counts), acceptance_text(newest_of(row))});
+                    {outcomes_text(row.counts), acceptance_text(row.newest())});
 }
 
 Text counted_text(const OverviewScenario& row) {
@@ -173,21 +175,22 @@ Text counted_text(const OverviewScenario& row) {
 
 namespace {
 
-Cell measured_cell(const SampleSummary& summary, std::size_t counted) {
+Cell measured_cell(const OverviewScenario& row, MeasureKind kind) {
+  const SampleSummary summary = values_of(row.measures, kind);
   Cell cell = summary_cell(summary);
   if (summary.n > 0 && summary.missing > 0)
-    cell.notes.push_back(of_text(Msg::overview_unknown_in, summary.missing, counted));
+    cell.notes.push_back(of_text(Msg::overview_unknown_in, summary.missing, row.counted));
   return cell;
 }
 
 }  // namespace
 
 Cell outage_cell(const OverviewScenario& row) {
-  return measured_cell(row.outage, row.counted);
+  return measured_cell(row, MeasureKind::outage);
 }
 
 Cell latency_cell(const OverviewScenario& row) {
-  return measured_cell(row.latency, row.counted);
+  return measured_cell(row, MeasureKind::latency);
 }
 
 Cell lost_cell(const OverviewScenario& row) {
@@ -202,27 +205,29 @@ Cell lost_cell(const OverviewScenario& row) {
 
 Cell redundancy_cell(const OverviewScenario& row) {
   if (row.counted == 0) return Msg::unknown;
-  if (row.redundancy.n == 0) {
+  const SampleSummary redundancy = values_of(row.measures, MeasureKind::redundancy);
+  if (!redundancy.median) {
     const bool whole = std::ranges::all_of(
-        row.runs, [](const RunSummary& run) { return !run.counts || run.whole_at_end; });
+        row.runs, [](const Row& run) { return !run->counts || run->is_whole_at_end(); });
     return whole ? Msg::whole_at_end : Msg::not_seen;
   }
-  Cell cell = summary_cell(row.redundancy, Msg::never_lost);
-  if (row.redundancy.median->upper > 0) cell.text = {Msg::after_time, {inner(cell.text)}};
-  if (row.redundancy.missing > 0)
-    cell.notes.push_back(of_text(Msg::overview_not_seen_in, row.redundancy.missing, row.counted));
+  Cell cell = summary_cell(redundancy, Msg::never_lost);
+  if (redundancy.median->upper > 0) cell.text = {Msg::after_time, {inner(cell.text)}};
+  if (redundancy.missing > 0)
+    cell.notes.push_back(of_text(Msg::overview_not_seen_in, redundancy.missing, row.counted));
   return cell;
 }
 
 Cell largest_cell(const OverviewScenario& row) {
   // Without an outage there are no phases.
-  const auto& outage = row.outage;
+  const SampleSummary outage = values_of(row.measures, MeasureKind::outage);
   const bool nothing = outage.n == row.counted && outage.max && outage.max->upper <= 0;
-  if (!row.largest) return nothing ? Text("–") : Text(Msg::unknown);
-  Cell cell(*row.largest);
+  if (row.largest.empty()) return nothing ? Text("–") : Text(Msg::unknown);
+  Cell cell(row.largest);
   if (row.counted > 1)
     cell.notes.push_back(of_text(Msg::overview_in_runs, row.largest_in, row.counted));
-  if (row.governed_by) cell.notes.push_back({Msg::overview_governed_by, {inner(*row.governed_by)}});
+  if (!row.governed_by.empty())
+    cell.notes.push_back({Msg::overview_governed_by, {inner(row.governed_by)}});
   return cell;
 }
 
@@ -232,6 +237,14 @@ Cell class_cell(const OverviewScenario& row) {
   if (row.class_known < row.counted)
     cell.notes.push_back(of_text(Msg::overview_said_by, row.class_known, row.counted));
   return cell;
+}
+
+std::vector<SummedMeasure> phases_of(const OverviewScenario& row) {
+  return where(row.measures, [](const MeasureId& one) { return one.kind == MeasureKind::phase; });
+}
+
+Text phase_name(const MeasureId& phase) {
+  return {Msg::overview_phase, phase.words().values};
 }
 
 Text one_line(const Cell& cell) {
@@ -245,12 +258,12 @@ Text started_text(const RunSummary& run) {
   return UtcValue{run.started_utc};
 }
 
-Text lost_text(const RunSummary& run) {
+Text lost_text(const RunRow& run) {
   if (run.loss_seen == LossSeen::nowhere) return Msg::unknown;
-  Text lost = lost_of_text(run.lost, run.acknowledged);
+  Text lost = lost_of_text(run.lost, run.rpo.acknowledged);
   if (run.loss_seen == LossSeen::on_copy) lost = with_note(lost, Msg::loss_on_copy);
-  if (run.not_read_back == 0) return lost;
-  return with_note(lost, number_text(Msg::card_unread, run.not_read_back));
+  if (run.rpo.not_read_back() == 0) return lost;
+  return with_note(lost, number_text(Msg::card_unread, run.rpo.not_read_back()));
 }
 
 Text class_name_text(const RunSummary& run) {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "harness/analysis/archive/overview/overview.h"
+#include "harness/analysis/overview/overview.h"
 #include "reports/document.h"
 
 namespace ernstfall {
@@ -35,11 +35,13 @@ Cell lost_cell(const OverviewScenario& row);
 Cell redundancy_cell(const OverviewScenario& row);
 Cell largest_cell(const OverviewScenario& row);
 Cell class_cell(const OverviewScenario& row);
-Text one_line(const Cell& cell);  // "A (B; C)"
+std::vector<SummedMeasure> phases_of(const OverviewScenario& row);
+Text phase_name(const MeasureId& phase);  // with the arrow of the page
+Text one_line(const Cell& cell);          // "A (B; C)"
 
 // The parts of a run.
 Text started_text(const RunSummary& run);
-Text lost_text(const RunSummary& run);
+Text lost_text(const RunRow& run);
 Text class_name_text(const RunSummary& run);
 
 // A time between two bounds. An outage of zero reads "not at all", while

@@ -49,8 +49,8 @@ Text upload_text(double ms) {
 
 Text need_text(const NeedResult* result) {
   if (result == nullptr) return {};
-  const Text outage = result->outcome == NeedOutcome::untested ? need_outcome_text(result->outcome)
-                                                               : Text(result->worst);
+  const Text outage =
+      result->outcome == NeedOutcome::untested ? words_for(result->outcome) : Text(result->worst);
   if (result->lost == 0) return outage;
   return clauses(outage, labelled(Msg::plan_loss_window, CountValue{result->lost}));
 }
@@ -175,8 +175,8 @@ class PlanPage {
     return items;
   }
 
-  Link link(const RunRef& run, const Text& label) const {
-    return run_link(run.folder, run.has_page, label, view_);
+  Link link(const Row& run, const Text& label) const {
+    return run_link(run->folder, run->has_page, label, view_);
   }
 
   std::vector<Cell> row(const FaultChange& fault) const {
@@ -185,11 +185,11 @@ class PlanPage {
       if (fault.before) made.notes.push_back({Msg::plan_before, {inner(text(*fault.before))}});
       return made;
     };
-    Cell name(fault.after.title);
+    Cell name(fault.after.run->title);
     if (fault.after.is_harmful)
-      name = with_notes({fault.after.title, Tone::alarm}, {Msg::plan_broken_run});
+      name = with_notes({fault.after.run->title, Tone::alarm}, {Msg::plan_broken_run});
     else if (!fault.after.counts)
-      name = with_notes({fault.after.title, Tone::unclear}, {Msg::plan_uncounted_run});
+      name = with_notes({fault.after.run->title, Tone::unclear}, {Msg::plan_uncounted_run});
     Cell runs(link(fault.after.run, Msg::plan_after_link));
     if (fault.before)
       runs.links.insert(runs.links.begin(), link(fault.before->run, Msg::plan_before_link));

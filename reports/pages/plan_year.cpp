@@ -51,7 +51,7 @@ Text from_to(const Text& before, const Text& after) {
 Text other_gain(const PlanReport& report, const PlanStep& planned, bool is_only_gain) {
   for (const FaultChange& fault : planned.faults)
     if (is_only_gain && fault.outage == Change::better && fault.before)
-      return labelled(fault.after.title,
+      return labelled(fault.after.run->title,
                       from_to(DurationValue{likely_ms(fault.before->outage).value_or(0)},
                               DurationValue{likely_ms(fault.after.outage).value_or(0)}));
   for (const FaultChange& fault : planned.faults)

@@ -183,7 +183,7 @@ Text acceptance_text(const RunSummary& run) {
 }
 
 Cell verdict_cell(const RunSummary& run) {
-  if (!run.readable) return {Msg::overview_verdict_unreadable, Tone::unclear};
+  if (!run.problem.empty()) return {Msg::overview_verdict_unreadable, Tone::unclear};
   const Tone tone = is_accepted(run.accepted) ? Tone::none : tone_of(run.verdict);
   return with_notes({words_for(run.verdict), tone}, {acceptance_text(run)});
 }

@@ -28,29 +28,35 @@ Text trial_text(const SuiteRunResult& run) {
   return run.outcome == TrialOutcome::held ? Msg::search_run_held : Msg::search_run_broke;
 }
 
+Text middle_and_spread(double lower_ms, double upper_ms) {
+  return FigureValue{fmt::format("{} ± {}", format_duration_ms((lower_ms + upper_ms) / 2),
+                                 format_duration_ms((upper_ms - lower_ms) / 2))};
+}
+
 Text outage_of(const SuiteRunResult& run) {
-  if (!run.outage_lower_ms) return "-";
-  if (run.outage_upper_ms == 0.0) return Msg::outage_none;
-  if (!run.outage_upper_ms) return {Msg::pred_at_least, {DurationValue{*run.outage_lower_ms}}};
-  return FigureValue{
-      fmt::format("{} ± {}", format_duration_ms((*run.outage_lower_ms + *run.outage_upper_ms) / 2),
-                  format_duration_ms((*run.outage_upper_ms - *run.outage_lower_ms) / 2))};
+  const OutageValue outage = run.outage();
+  if (!outage.lower_ms) return "-";
+  if (outage.upper_ms == 0.0) return Msg::outage_none;
+  if (!outage.upper_ms) return {Msg::pred_at_least, {DurationValue{*outage.lower_ms}}};
+  return middle_and_spread(*outage.lower_ms, *outage.upper_ms);
 }
 
 Text error_rate_of(const SuiteRunResult& run) {
-  const auto rate = run.answers.error_rate_percent();
+  const auto rate = run.answers().error_rate_percent();
   return rate ? FigureValue{fmt::format("{:.1f} %", *rate)} : Text("-");
 }
 
 Text p99_of(const SuiteRunResult& run) {
-  return run.answers.p99_ms ? Text(DurationValue{*run.answers.p99_ms}) : Text("-");
+  const auto ms = run.answers().p99_ms;
+  return ms ? Text(DurationValue{*ms}) : Text("-");
 }
 
 Text lost_of(const SuiteRunResult& run) {
-  return run.lost ? Text(CountValue{*run.lost}) : Text("-");
+  const auto lost = run.lost();
+  return lost ? Text(CountValue{*lost}) : Text("-");
 }
 
-Text measure_bound(const SuiteMeasure& measure, const std::optional<Bounds>& value) {
+Text measure_bound(const SummedMeasure& measure, const std::optional<Bounds>& value) {
   if (!value) return "-";
   if (measure.kind == MeasureKind::loss) {
     if (value->ended_by_test) return {Msg::at_least, {short_number(value->lower)}};
@@ -60,8 +66,7 @@ Text measure_bound(const SuiteMeasure& measure, const std::optional<Bounds>& val
   if (std::isinf(value->upper)) return Msg::recovered_never;
   if (measure.kind == MeasureKind::redundancy && value->upper <= 0) return Msg::never_lost;
   if (value->ended_by_test) return time_value(*value);
-  return FigureValue{fmt::format("{} ± {}", format_duration_ms(value->middle()),
-                                 format_duration_ms((value->upper - value->lower) / 2))};
+  return middle_and_spread(value->lower, value->upper);
 }
 
 std::vector<const SuiteRunResult*> runs_by_level(const SuiteReport& report) {
@@ -115,7 +120,7 @@ Cards threshold_cards(const ThresholdReport& threshold) {
 }
 
 Cards repeat_cards(const SuiteReport& report) {
-  const auto outage = std::ranges::find(report.measures, MeasureKind::outage, &SuiteMeasure::kind);
+  const auto outage = std::ranges::find(report.measures, MeasureKind::outage, &SummedMeasure::kind);
   const bool known = outage != report.measures.end() && outage->values.n > 0;
   const auto bound = [&](const std::optional<Bounds> SampleSummary::*which) {
     return known ? measure_bound(*outage, outage->values.*which) : Text(Msg::unknown);
@@ -147,7 +152,7 @@ Section measures(const SuiteReport& report) {
                    {Msg::suite_col_min, true},
                    {Msg::overview_col_median, true},
                    {Msg::col_max, true}};
-  for (const SuiteMeasure& measure : report.measures) {
+  for (const SummedMeasure& measure : report.measures) {
     const SampleSummary& values = measure.values;
     const Text missing = values.missing > 0 ? Text(std::to_string(values.missing)) : Text();
     table.rows.push_back({measure.words(), std::to_string(values.n), missing,
@@ -158,8 +163,7 @@ Section measures(const SuiteReport& report) {
 }
 
 Text why_or_second_copy(const SuiteRunResult& run) {
-  if (!run.why.empty() || run.household.empty()) return run.why;
-  return run.household.back().words();
+  return run.why.empty() && run.row ? run.row->second_copy : run.why;
 }
 
 Section runs(const SuiteReport& report) {
@@ -202,12 +206,10 @@ std::string curve_json(const SuiteReport& report, Language language) {
   for (const SuiteRunResult& run : report.runs) {
     const auto level = std::ranges::find(threshold.levels, run.level, &ThresholdLevel::text);
     if (level == threshold.levels.end()) continue;
-    const auto rate = run.answers.error_rate_percent();
-    runs.push_back(
-        {{"x", level->value},
-         {"outcome", run.counts() ? name_of(run.outcome) : "unclear"},
-         {"rate", rate ? OrderedJson(*rate) : OrderedJson()},
-         {"p99", run.answers.p99_ms ? OrderedJson(*run.answers.p99_ms) : OrderedJson()}});
+    runs.push_back({{"x", level->value},
+                    {"outcome", run.counts() ? name_of(run.outcome) : "unclear"},
+                    {"rate", json_of(run.answers().error_rate_percent())},
+                    {"p99", json_of(run.answers().p99_ms)}});
   }
   OrderedJson json{{"vary", threshold.vary},
                    {"kind", threshold.kind},

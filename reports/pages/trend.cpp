@@ -254,8 +254,7 @@ Section nights_that_fell_short(const TrendReport& trend) {
     if (why.text.empty()) why.text = Msg::ni_nothing;
     why.notes = recorded_lines(night.why);
     table.rows.push_back({UtcValue{night.started_utc},
-                          Cell(night_outcome_text(night.outcome), tone_of(night.outcome)),
-                          std::move(why)});
+                          Cell(words_for(night.outcome), tone_of(night.outcome)), std::move(why)});
   }
   if (!trend.nights.empty())
     section.parts.emplace_back(Paragraph{

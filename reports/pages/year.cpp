@@ -38,10 +38,10 @@ Cell lost_cell(std::uint64_t lost) {
   return lost == 0 ? Cell(Text()) : Cell(CountValue{lost}, Tone::bad);
 }
 
-Cell links_cell(const std::vector<RunRef>& runs, const View& view) {
+Cell links_cell(const Rows& runs, const View& view) {
   Cell cell{Text()};
-  for (const RunRef& run : runs)
-    cell.links.push_back(run_link(run.folder, run.has_page, run.scenario, view));
+  for (const Row& run : runs)
+    cell.links.push_back(run_link(run->folder, run->has_page, run->scenario, view));
   return cell;
 }
 

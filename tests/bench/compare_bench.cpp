@@ -36,14 +36,14 @@ Outcomes one_set(const Pairs& pairs, std::mt19937_64& random) {
   for (int pair = 0; pair < kPairsPerSet; ++pair) {
     const auto base = mocks::recovery_runs(pairs.base, random, pairs.repeats);
     const auto candidate = mocks::recovery_runs(pairs.candidate, random, pairs.repeats);
-    switch (compare_runs(base, candidate, {}).outcome) {
-      case CompareOutcome::regression:
+    switch (compare_runs(rows_of(base), rows_of(candidate), {}).outcome) {
+      case Verdict::fail:
         ++outcomes.regression;
         break;
-      case CompareOutcome::no_regression:
+      case Verdict::pass:
         ++outcomes.no_regression;
         break;
-      case CompareOutcome::unknown:
+      case Verdict::unknown:
         ++outcomes.unknown;
         break;
     }
@@ -115,8 +115,9 @@ BENCHMARK(one_phase_makes_it_30_percent_slower)
 
 void one_comparison(benchmark::State& state) {
   std::mt19937_64 random(1);
-  const auto base = mocks::recovery_runs({}, random, static_cast<int>(state.range(0)));
-  const auto candidate = mocks::recovery_runs({}, random, static_cast<int>(state.range(0)));
+  const auto base = rows_of(mocks::recovery_runs({}, random, static_cast<int>(state.range(0))));
+  const auto candidate =
+      rows_of(mocks::recovery_runs({}, random, static_cast<int>(state.range(0))));
   for (auto _ : state) benchmark::DoNotOptimize(compare_runs(base, candidate, {}).outcome);
 }
 BENCHMARK(one_comparison)->Arg(10)->Arg(50)->Arg(200)->Unit(benchmark::kMillisecond);

@@ -8,6 +8,7 @@
 
 #include "harness/analysis/assess/assessment.h"
 #include "harness/execution/faults/fault.h"
+#include "tests/mocks/made_up_run.h"
 #include "tests/mocks/synthetic_run.h"
 
 namespace ernstfall::mocks {
@@ -74,15 +75,15 @@ inline std::string typical_fault(NeedKind kind) {
 }
 
 // A run in which users noticed nothing.
-inline AssessedRun quiet_run(const FaultNeed& need, const Cluster& cluster) {
-  AssessedRun run;
+inline MadeUpRun quiet_run(const FaultNeed& need, const Cluster& cluster) {
+  MadeUpRun run;
   run.cluster = cluster;
-  RunReport& report = run.run.report;
+  RunReport& report = run.report;
   report.cluster = cluster.name;
   report.scenario = scenario_name(need);
   report.run_id = "20261123T0312-" + report.scenario;
   report.started_utc = "2026-11-23T03:12:05.123Z";
-  run.run.folder = "runs/" + report.run_id;
+  run.folder = "runs/" + report.run_id;
   run.scenario.name = report.scenario;
   if (need.kind == NeedKind::stale_failover)
     report.faults = {held_fault("net.partition", need.peer, 10, 90),
@@ -104,38 +105,37 @@ inline AssessedRun quiet_run(const FaultNeed& need, const Cluster& cluster) {
     report.checks.push_back({name, Verdict::pass, "", {}});
   report.rto.redundancy_ms = Bounds{33'500, 34'000};
   report.versions = {{"drbd@prod", "8.4.11"}, {"drbd@mirror", "8.4.11"}};
-  add_versions(run.run.environment, report.versions);
+  add_versions(run.environment, report.versions);
   return run;
 }
 
-inline void outage(AssessedRun& run, RecoveredBy by, double lower_ms, double upper_ms) {
-  RtoResult& rto = run.run.report.rto;
+inline void outage(MadeUpRun& run, RecoveredBy by, double lower_ms, double upper_ms) {
+  RtoResult& rto = run.report.rto;
   rto.outage_observed = true;
   rto.recovered_by = by;
   rto.lower_ms = lower_ms;
   rto.upper_ms = upper_ms;
 }
 
-inline void canary(AssessedRun& run, Verdict blocks = Verdict::pass,
-                   Verdict order = Verdict::pass) {
-  run.run.report.checks.push_back({"block-loss", blocks, "3 of 18220 blocks are missing", {}});
-  run.run.report.checks.push_back({"write-order", order, "block 17 is missing, 18 is there", {}});
+inline void canary(MadeUpRun& run, Verdict blocks = Verdict::pass, Verdict order = Verdict::pass) {
+  run.report.checks.push_back({"block-loss", blocks, "3 of 18220 blocks are missing", {}});
+  run.report.checks.push_back({"write-order", order, "block 17 is missing, 18 is there", {}});
 }
 
-inline std::vector<AssessedRun> quiet_runs(const Cluster& cluster) {
-  std::vector<AssessedRun> runs;
+inline std::vector<MadeUpRun> quiet_runs(const Cluster& cluster) {
+  std::vector<MadeUpRun> runs;
   const auto needs = needs_of(cluster);
   for (const FaultNeed& need : *needs) runs.push_back(quiet_run(need, cluster));
   return runs;
 }
 
 // As measured: nobody promotes mirror, load is the only way in, a process that dies starts again.
-inline std::vector<AssessedRun> homelab_runs() {
+inline std::vector<MadeUpRun> homelab_runs() {
   const Cluster cluster = homelab_cluster();
-  std::vector<AssessedRun> runs;
+  std::vector<MadeUpRun> runs;
   const auto needs = needs_of(cluster);
   for (const FaultNeed& need : *needs) {
-    AssessedRun run = quiet_run(need, cluster);
+    MadeUpRun run = quiet_run(need, cluster);
     const bool of_prod = need.node == "prod";
     const bool power = need.kind == NeedKind::data_power || need.kind == NeedKind::stale_failover;
     if (power)
@@ -158,27 +158,27 @@ inline std::vector<AssessedRun> homelab_runs() {
 }
 
 // Like it, but with the runbook rehearsed.
-inline AssessedRun attended_run() {
+inline MadeUpRun attended_run() {
   const Cluster cluster = homelab_cluster();
-  AssessedRun run = quiet_run({NeedKind::data_power, "prod", {}}, cluster);
-  run.run.report.scenario = "kill-prod-attended";
-  run.run.report.run_id += "-attended";
-  run.run.folder += "-attended";
-  run.run.report.attended = true;
+  MadeUpRun run = quiet_run({NeedKind::data_power, "prod", {}}, cluster);
+  run.report.scenario = "kill-prod-attended";
+  run.report.run_id += "-attended";
+  run.folder += "-attended";
+  run.report.attended = true;
   outage(run, RecoveredBy::operator_steps, 26'100, 26'300);
   return run;
 }
 
 // An everyday event that harms nobody; `like` is another run on the same cluster.
-inline AssessedRun everyday_run(const AssessedRun& like, const std::string& fault,
-                                const std::string& node) {
-  AssessedRun run = quiet_run({NeedKind::data_isolated, "mirror", {}}, like.cluster);
-  RunReport& report = run.run.report;
-  run.run.environment = like.run.environment;
-  report.versions = like.run.report.versions;
+inline MadeUpRun everyday_run(const MadeUpRun& like, const std::string& fault,
+                              const std::string& node) {
+  MadeUpRun run = quiet_run({NeedKind::data_isolated, "mirror", {}}, like.cluster);
+  RunReport& report = run.report;
+  run.environment = like.environment;
+  report.versions = like.report.versions;
   report.scenario = fault + "-" + node;
   report.run_id = "20261123T0312-" + report.scenario;
-  run.run.folder = "runs/" + report.run_id;
+  run.folder = "runs/" + report.run_id;
   report.series.planned = 2;
   report.faults = {held_fault(fault, node, 10, 20), held_fault(fault, node, 60, 70)};
   report.checks.push_back({"undisturbed", Verdict::pass, "as it was seen", {}});
@@ -197,18 +197,17 @@ inline AssessedRun everyday_run(const AssessedRun& like, const std::string& faul
 }
 
 // DRBD 9 with three members, a promoter, two ingresses, and a block canary.
-inline std::vector<AssessedRun> recovering_runs() {
+inline std::vector<MadeUpRun> recovering_runs() {
   Cluster cluster = homelab_cluster();
   cluster.drbd->nodes.push_back("load");
-  std::vector<AssessedRun> runs = quiet_runs(cluster);
-  for (AssessedRun& run : runs) {
-    run.run.report.versions = {{"drbd@prod", "9.2.10"}, {"drbd@mirror", "9.2.10"}};
+  std::vector<MadeUpRun> runs = quiet_runs(cluster);
+  for (MadeUpRun& run : runs) {
+    run.report.versions = {{"drbd@prod", "9.2.10"}, {"drbd@mirror", "9.2.10"}};
     for (const char* node : {"prod", "mirror"})
-      run.run.environment["node: " + std::string(node) +
-                          " drbd-options resource \"r0\" options quorum"] = "majority";
+      run.environment["node: " + std::string(node) +
+                      " drbd-options resource \"r0\" options quorum"] = "majority";
     canary(run);
-    if (run.run.report.faults.front().node == "prod")
-      outage(run, RecoveredBy::itself, 9'100, 9'300);
+    if (run.report.faults.front().node == "prod") outage(run, RecoveredBy::itself, 9'100, 9'300);
   }
   for (const char* fault : {"node.reboot", "unit.restart", "service.large-upload"})
     runs.push_back(everyday_run(runs.front(), fault, "mirror"));
@@ -217,9 +216,9 @@ inline std::vector<AssessedRun> recovering_runs() {
   return runs;
 }
 
-inline AssessedRun& run_of(std::vector<AssessedRun>& runs, const std::string& scenario) {
-  for (AssessedRun& run : runs)
-    if (run.run.report.scenario == scenario) return run;
+inline MadeUpRun& run_of(std::vector<MadeUpRun>& runs, const std::string& scenario) {
+  for (MadeUpRun& run : runs)
+    if (run.report.scenario == scenario) return run;
   throw std::runtime_error("no run " + scenario);
 }
 

@@ -9,6 +9,7 @@
 #include "harness/analysis/compare/comparison.h"
 #include "harness/analysis/run/recovery/steps.h"
 #include "harness/execution/faults/fault.h"
+#include "tests/mocks/made_up_run.h"
 
 namespace ernstfall::mocks {
 
@@ -24,12 +25,12 @@ struct Recovery {
   double probe_period_ms = 100;
 };
 
-inline StoredRun recovery_run(const Recovery& recovery, std::mt19937_64& random, int number) {
+inline MadeUpRun recovery_run(const Recovery& recovery, std::mt19937_64& random, int number) {
   std::lognormal_distribution<double> whole(0, recovery.sigma);
   std::lognormal_distribution<double> part(0, recovery.phase_sigma);
   std::uniform_real_distribution<double> within(0, recovery.probe_period_ms);
   const double factor = whole(random);
-  StoredRun run;
+  MadeUpRun run;
   run.folder = "runs/" + std::to_string(number);
   RunReport& report = run.report;
   report.run_id = "run-" + std::to_string(number);
@@ -75,9 +76,9 @@ inline StoredRun recovery_run(const Recovery& recovery, std::mt19937_64& random,
   return run;
 }
 
-inline std::vector<StoredRun> recovery_runs(const Recovery& recovery, std::mt19937_64& random,
+inline std::vector<MadeUpRun> recovery_runs(const Recovery& recovery, std::mt19937_64& random,
                                             int count) {
-  std::vector<StoredRun> runs;
+  std::vector<MadeUpRun> runs;
   for (int i = 0; i < count; ++i) runs.push_back(recovery_run(recovery, random, i));
   return runs;
 }

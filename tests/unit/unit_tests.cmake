@@ -102,7 +102,7 @@ unit_tests(probes 80 ernstfall_probes ernstfall_verdict ernstfall_faults ernstfa
 unit_tests(load 90 ernstfall_load ernstfall_verdict ernstfall_mocks)
 unit_tests(verdict 5 ernstfall_verdict)
 unit_tests(analysis 30 ernstfall_reports ernstfall_process
-           FOLDERS analysis/archive analysis/assess analysis/compare analysis/gate analysis/night
+           FOLDERS analysis/assess analysis/overview analysis/table analysis/compare analysis/gate analysis/night
                    analysis/plan analysis/run analysis/suite analysis/trend)
 unit_tests(reports 40 ernstfall_reports ernstfall_process LONG SuiteFolders.*)
 unit_tests(faults 110 ernstfall_faults ernstfall_process)

@@ -2,25 +2,24 @@
 // rules.cpp, printed by `list rules --markdown`; why it is so:
 // docs/explanation/rubric.md.
 //
-//   read_assessed -> assess_runs -> render() (reports/render.h)
+//   read_rows -> assess_runs -> render() (reports/render.h)
 //
 // A rule is met, not met, or untested. Missing data never meets a rule: a fault never injected, a
 // run that does not count, or an unmeasured value leaves it untested.
 #pragma once
 
-#include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "harness/analysis/archive/runs.h"
 #include "harness/analysis/assess/year.h"
-#include "harness/analysis/run/run_report.h"
+#include "harness/analysis/table/row.h"
 #include "harness/foundation/core/exit_code.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/lang/messages.h"
+#include "harness/foundation/lang/named.h"
 #include "harness/input/cluster/cluster.h"
 #include "harness/input/scenario/scenario.h"
 
@@ -42,9 +41,11 @@ enum class AssessRule {
   everyday
 };
 
-enum class RuleState { met, not_met, untested };
-std::string_view rule_state_name(RuleState state);  // "met", "not met", "untested"
-Text rule_state_text(RuleState state);
+inline constexpr std::array<Named<Verdict>, 3> kRuleVerdicts{{
+    {Verdict::pass, "met", Msg::state_met},
+    {Verdict::fail, "not met", Msg::state_not_met},
+    {Verdict::unknown, "untested", Msg::state_untested},
+}};
 
 struct RuleEntry {
   AssessRule rule;
@@ -109,44 +110,41 @@ enum class EverydayKind : std::uint8_t {
   standby_away
 };
 
-// --- the runs ---
-
-struct AssessedRun {
-  StoredRun run;  // `problem` says why it cannot be read
-  Cluster cluster;
-  Scenario scenario;
-};
-// As read_runs(). Errc::usage also: runs of more than one cluster, or a duplicate run.
-Result<std::vector<AssessedRun>> read_assessed(const std::vector<std::filesystem::path>& paths,
-                                               const Catalogue& catalogue);
-bool is_run_of(const AssessedRun& run, const FaultNeed& need);
+bool is_run_of(const RunRow& run, const FaultNeed& need);
 
 // --- the answer ---
 
-// One piece of evidence. Without a run: why nothing is known.
-struct Statement {
-  RuleState state = RuleState::untested;
-  std::optional<std::size_t> need;  // index in Assessment::needs
-  Text text;
-  std::optional<RunRef> run;
-};
-
 struct RuleResult {
   AssessRule rule;
-  RuleState state = RuleState::untested;
-  std::vector<Statement> statements;  // not met first, then untested, then met
+  Verdict state = Verdict::unknown;
+  std::vector<RunFinding> statements;  // not met first, then untested, then met
+
+  void add(RunFinding finding) {
+    state = merge(state, finding.verdict);
+    statements.push_back(std::move(finding));
+  }
 };
 
 // One row of the matrix: the outcome of one fault's runs. Best to worst.
 enum class NeedOutcome { untested, served, by_itself, by_operator, unclear, by_undo, not_back };
-std::string_view need_outcome_name(NeedOutcome outcome);  // "served", "by-itself" ...
-Text need_outcome_text(NeedOutcome outcome);
+inline NameTable<NeedOutcome> enum_names(NeedOutcome /*outcome*/) {
+  static constexpr std::array<Named<NeedOutcome>, 7> kNames{{
+      {NeedOutcome::untested, "untested", Msg::outcome_untested},
+      {NeedOutcome::served, "served", Msg::outcome_served},
+      {NeedOutcome::by_itself, "by-itself", Msg::outcome_by_itself},
+      {NeedOutcome::by_operator, "by-operator", Msg::outcome_by_operator},
+      {NeedOutcome::by_undo, "by-undo", Msg::outcome_by_undo},
+      {NeedOutcome::not_back, "not-back", Msg::outcome_not_back},
+      {NeedOutcome::unclear, "unclear", Msg::outcome_unclear},
+  }};
+  return kNames;
+}
 struct NeedResult {
   FaultNeed need;
   NeedOutcome outcome = NeedOutcome::untested;   // worst of the unattended runs
   NeedOutcome attended = NeedOutcome::untested;  // worst of the attended ones
-  std::vector<RunRef> runs;                      // that count
-  std::vector<LeftOutRun> left_out;              // that do not
+  Rows runs;                                     // that count
+  std::vector<RunFinding> left_out;              // that do not
   OutageValue worst;                             // the longest outage, unattended
   double worst_scatter_ms = 0;                   // see timer_scatter_ms()
   OutageValue best;                              // the shortest
@@ -159,7 +157,7 @@ struct NeedResult {
 
 struct EverydayResult {
   EverydayKind kind;
-  std::vector<RunRef> runs = {};  // none: not tested
+  Rows runs = {};  // none: not tested
   std::uint64_t steps = 0;
   OutageValue downloads = {};  // the longest of any step
   OutageValue uploads = {};
@@ -174,7 +172,7 @@ struct SinglePoint {
   std::string component;  // "load", "load - prod"
   Text why;
   bool operator_helps = false;
-  RunRef run;
+  Row run;
 };
 
 struct GapOption {
@@ -184,7 +182,7 @@ struct GapOption {
 // What stands between the cluster and a class.
 struct Gap {
   AssessRule rule;
-  RuleState state;
+  Verdict state;
   Text missing;
   std::vector<GapOption> options;
   std::vector<std::size_t> evidence;  // indices in the statements of the rule
@@ -201,7 +199,6 @@ struct AssessSettings {
 };
 
 struct Assessment {
-  int schema_version = 1;
   std::string cluster;
   std::string from_utc;  // start of the first and of the last run
   std::string to_utc;
@@ -218,19 +215,18 @@ struct Assessment {
   std::vector<RuleResult> rules;  // in the order of assessment_rules()
   std::vector<SinglePoint> single_points;
   std::vector<NextClass> next;  // from the nearest class to `ha`
-  std::vector<LeftOutRun> left_out;
-  std::vector<RunRef> other_runs;  // counted, but their faults do not affect the class
+  std::vector<RunFinding> left_out;
+  Rows other_runs;  // counted, but their faults do not affect the class
   std::vector<EnvironmentDifference> differences;  // of versions and cluster file, between the runs
 
-  bool has(AssessRule rule, RuleState state) const {
+  bool has(AssessRule rule, Verdict state) const {
     const RuleResult* const result = find_by(rules, &RuleResult::rule, rule);
     return result != nullptr && result->state == state;
   }
 };
 
-// Pure. `runs` belong to one cluster, as from read_assessed(); the newest defines the cluster.
-Result<Assessment> assess_runs(const std::vector<AssessedRun>& runs,
-                               const AssessSettings& settings);
+// Pure. The newest run defines the cluster. Errc::usage: no runs, or those of several clusters.
+Result<Assessment> assess_runs(const Rows& runs, const AssessSettings& settings);
 ExitCode exit_code_for(const Assessment& assessment);
 
 }  // namespace ernstfall

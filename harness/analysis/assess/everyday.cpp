@@ -54,37 +54,44 @@ bool hits(const FaultStep& step, const Cluster& cluster, bool (*is_meant)(const 
 }
 
 // The worst of the checks that the rule reads.
-const CheckResult* check_of(const AssessedRun& run) {
-  const RunReport& report = run.run.report;
-  const Expectations& expect = run.scenario.expect;
-  if (const CheckResult* off = failed_check(report, kOnVolume)) return off;
-  const CheckResult* worst = find_by(report.checks, &CheckResult::name, kUndisturbed.name);
-  if (!expect.recovers) return worst;
+const CheckResult* check_of(const RunRow& run) {
+  if (const CheckResult* volume = run.check(kOnVolume);
+      volume != nullptr && volume->verdict == Verdict::fail)
+    return volume;
+  const CheckResult* worst = run.check(kUndisturbed);
+  if (!run.made_with->scenario.expect.recovers) return worst;
   for (const CheckType* type : {&kRecovers, &kRto, &kOnVolume}) {
-    const CheckResult* check = find_by(report.checks, &CheckResult::name, type->name);
+    const CheckResult* check = run.check(*type);
     if (check != nullptr && (worst == nullptr || check->verdict > worst->verdict)) worst = check;
   }
   return worst;
 }
 
-Text title_of(const AssessedRun& run) {
+// It ran to its end, and the resets are known; whatever its other checks say.
+bool shows_event(const RunRow& run) {
+  const CheckResult* check = check_of(run);
+  if (check == nullptr || check->verdict == Verdict::unknown) return false;
+  return check->verdict == Verdict::fail ||
+         (run.aborted.empty() && !run.is_cut && run.blind.empty());
+}
+
+Text title_of(const RunRow& run) {
   const auto kind = everyday_kind(run);
-  return kind ? Text(everyday_entry(*kind).title) : Text(run.run.report.scenario);
+  return kind ? Text(everyday_entry(*kind).title) : Text(run.scenario);
 }
 
 void keep_longer(OutageValue& longest, const OutageValue& other) {
   if (likely_ms(other) > likely_ms(longest)) longest = other;
 }
 
-void add_run(EverydayResult& result, const AssessedRun& run) {
-  result.runs.push_back(ref_of(run));
-  result.lost += run.run.report.rpo.unusable();
-  for (const Impact& step : run.run.report.impacts) {
+void add_run(EverydayResult& result, const RunRow& run) {
+  result.lost += run.rpo.unusable();
+  for (const StepCost& step : run.impacts) {
     ++result.steps;
     keep_longer(result.downloads, step.downloads);
     keep_longer(result.uploads, step.uploads);
     for (const std::string& node : step.reset) ++result.resets[node];
-    if (result.harm.empty()) result.harm = step.harm();
+    if (result.harm.empty()) result.harm = step.harm;
   }
   if (result.harm.empty() && has_disturbed(run)) result.harm = check_of(run)->message;
 }
@@ -109,25 +116,26 @@ std::vector<EverydayKind> everyday_events_of(const Cluster& cluster) {
   return kinds;
 }
 
-std::optional<EverydayKind> everyday_kind(const AssessedRun& run) {
+std::optional<EverydayKind> everyday_kind(const RunRow& run) {
   using namespace everyday;
-  const std::vector<FaultStep>& steps = run.scenario.faults;
+  const std::vector<FaultStep>& steps = run.made_with->scenario.faults;
   if (steps.empty() || steps.size() > 2) return std::nullopt;
   const FaultStep& step = steps.front();
-  const Expectations& expect = run.scenario.expect;
+  const Expectations& expect = run.made_with->scenario.expect;
   const bool cuts = step.sweep && does(step, {FaultTrait::node_isolated});
-  if (cuts && expect.recovers && hits(step, run.cluster, is_primary))
+  if (cuts && expect.recovers && hits(step, run.made_with->cluster, is_primary))
     return EverydayKind::primary_cuts;
   if (!expect.undisturbed) return std::nullopt;
-  if (cuts && expect.recovers && hits(step, run.cluster, is_third))
+  if (cuts && expect.recovers && hits(step, run.made_with->cluster, is_third))
     return EverydayKind::third_member_cuts;
   if (steps.size() == 2) {
-    const bool is_away = does(step, {FaultTrait::node_dies}) && hits(step, run.cluster, is_standby);
+    const bool is_away =
+        does(step, {FaultTrait::node_dies}) && hits(step, run.made_with->cluster, is_standby);
     if (is_away && does(steps.back(), {FaultTrait::node_restarts}))
       return EverydayKind::standby_away;
     return std::nullopt;
   }
-  if (cuts && hits(step, run.cluster, is_standby)) return EverydayKind::line_drops;
+  if (cuts && hits(step, run.made_with->cluster, is_standby)) return EverydayKind::line_drops;
   if (step.for_each == ForEach::node && does(step, {FaultTrait::node_restarts}))
     return EverydayKind::reboots;
   if (step.for_each == ForEach::daemon && does(step, {FaultTrait::unit_restarted}))
@@ -136,62 +144,45 @@ std::optional<EverydayKind> everyday_kind(const AssessedRun& run) {
   return std::nullopt;
 }
 
-bool shows_everyday_event(const AssessedRun& run) {
-  const CheckResult* check = everyday::check_of(run);
-  if (check == nullptr || check->verdict == Verdict::unknown) return false;
-  const RunReport& report = run.run.report;
-  return check->verdict == Verdict::fail ||
-         (report.aborted.empty() && !report.history_truncated && !was_blind_in_fault(report));
-}
-
-bool has_disturbed(const AssessedRun& run) {
+bool has_disturbed(const RunRow& run) {
   const CheckResult* check = everyday::check_of(run);
   return check != nullptr && check->verdict == Verdict::fail &&
-         (run.scenario.faults.size() == 1 || check->name == kOnVolume.name);
+         (run.made_with->scenario.faults.size() == 1 || check->name == kOnVolume.name);
 }
 
-std::vector<EverydayResult> everyday_results(const std::vector<const AssessedRun*>& readable,
-                                             const Cluster& cluster) {
+std::vector<EverydayResult> everyday_results(const Rows& readable, const Cluster& cluster) {
   std::vector<EverydayResult> results;
   for (const EverydayKind kind : everyday_events_of(cluster)) {
     EverydayResult& result = results.emplace_back(EverydayResult{kind});
-    for (const AssessedRun* run : readable)
-      if (everyday_kind(*run) == kind && shows_everyday_event(*run))
-        everyday::add_run(result, *run);
+    result.runs = where(readable, [kind](const Row& run) {
+      return everyday_kind(*run) == kind && everyday::shows_event(*run);
+    });
+    for (const Row& run : result.runs) everyday::add_run(result, *run);
   }
   return results;
 }
 
-RuleResult judge_everyday(const std::vector<const AssessedRun*>& readable, const Cluster& cluster) {
-  using namespace everyday;
-  RuleResult result{AssessRule::everyday, RuleState::met, {}};
-  const auto add = [&result](RuleState state, const Text& text, std::optional<RunRef> run) {
-    result.state = merge(result.state, state);
-    result.statements.push_back({state, std::nullopt, text, std::move(run)});
+RuleResult judge_everyday(const std::vector<EverydayResult>& results, const Rows& readable) {
+  RuleResult rule{AssessRule::everyday, Verdict::pass, {}};
+  const auto add_check = [&rule](Verdict verdict, const Row& run) {
+    rule.add({verdict, labelled(everyday::title_of(*run), everyday::check_of(*run)->message), run});
   };
-  const auto add_check = [&add](RuleState state, const AssessedRun& run) {
-    add(state, labelled(title_of(run), check_of(run)->message), ref_of(run));
-  };
-  for (const AssessedRun* run : readable)
-    if (has_disturbed(*run)) add_check(RuleState::not_met, *run);
-  for (const EverydayKind kind : everyday_events_of(cluster)) {
-    const Text title = everyday_entry(kind).title;
-    if (!everyday_entry(kind).is_judged) continue;
-    bool is_shown = false;
-    bool ended_badly = false;
-    for (const AssessedRun* run : readable) {
-      if (everyday_kind(*run) != kind) continue;
-      const auto out = left_out(run->run);
-      ended_badly = ended_badly || (out && out->may_hide);
-      if (!shows_everyday_event(*run)) continue;
-      is_shown = true;
-      if (!has_disturbed(*run)) add_check(RuleState::met, *run);
-    }
-    if (is_shown) continue;
-    add(RuleState::untested,
-        {ended_badly ? Msg::evidence_left_out : Msg::evidence_no_run, {std::vector{title}}}, {});
+  for (const Row& run : readable)
+    if (has_disturbed(*run)) add_check(Verdict::fail, run);
+  for (const EverydayResult& result : results) {
+    const EverydayEntry& entry = everyday_entry(result.kind);
+    if (!entry.is_judged) continue;
+    for (const Row& run : result.runs)
+      if (!has_disturbed(*run)) add_check(Verdict::pass, run);
+    if (!result.runs.empty()) continue;
+    const bool ended_badly = std::ranges::any_of(readable, [&entry](const Row& run) {
+      return run->may_hide && everyday_kind(*run) == entry.kind;
+    });
+    rule.add({Verdict::unknown,
+              {ended_badly ? Msg::evidence_left_out : Msg::evidence_no_run,
+               {std::vector<Text>{entry.title}}}});
   }
-  return result;
+  return rule;
 }
 
 }  // namespace ernstfall

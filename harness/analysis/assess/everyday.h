@@ -20,15 +20,12 @@ const EverydayEntry& everyday_entry(EverydayKind kind);
 std::vector<EverydayKind> everyday_events_of(const Cluster& cluster);
 
 // By its scenario; none: it is no everyday event.
-std::optional<EverydayKind> everyday_kind(const AssessedRun& run);
-// It ran to its end, and the resets are known; whatever its other checks say.
-bool shows_everyday_event(const AssessedRun& run);
+std::optional<EverydayKind> everyday_kind(const RunRow& run);
 // One fault at a time reset or stopped the node that served, though its scenario says that none may.
 // Or it did not end by itself in time, though it has to; or the service ran off its volume.
-bool has_disturbed(const AssessedRun& run);
+bool has_disturbed(const RunRow& run);
 
-std::vector<EverydayResult> everyday_results(const std::vector<const AssessedRun*>& readable,
-                                             const Cluster& cluster);
-RuleResult judge_everyday(const std::vector<const AssessedRun*>& readable, const Cluster& cluster);
+std::vector<EverydayResult> everyday_results(const Rows& readable, const Cluster& cluster);
+RuleResult judge_everyday(const std::vector<EverydayResult>& results, const Rows& readable);
 
 }  // namespace ernstfall

@@ -6,7 +6,6 @@
 
 #include "harness/analysis/assess/everyday.h"
 #include "harness/analysis/assess/options.h"
-#include "harness/analysis/run/advice.h"
 #include "harness/analysis/run/drbd_quorum.h"
 #include "harness/analysis/run/protocol_advice.h"
 #include "harness/analysis/run/recovery/settings.h"
@@ -40,8 +39,8 @@ const RuleResult& result_of(const Assessment& assessment, AssessRule rule) {
 }
 
 bool meets(const Assessment& assessment, AssessRule rule, std::size_t need) {
-  for (const Statement& statement : result_of(assessment, rule).statements)
-    if (statement.need == need && statement.state != RuleState::met) return false;
+  for (const RunFinding& statement : result_of(assessment, rule).statements)
+    if (statement.need == need && statement.verdict != Verdict::pass) return false;
   return true;
 }
 
@@ -53,7 +52,7 @@ std::string key_of(const Cluster& cluster, const FaultNeed& need) {
 
 // Its power is not proven to be cut.
 bool is_open(const RuleResult& result, const Node& node) {
-  return std::ranges::any_of(result.statements, [&](const Statement& statement) {
+  return std::ranges::any_of(result.statements, [&](const RunFinding& statement) {
     const Msg id = statement.text.id;
     const bool power = id == Msg::evidence_no_power || id == Msg::evidence_not_fenceable ||
                        id == Msg::evidence_power_unproven;
@@ -64,7 +63,7 @@ bool is_open(const RuleResult& result, const Node& node) {
 // Enabled on every data node, with enough members; just not yet shown to work.
 bool quorum_is_on(const RuleResult& fencing) {
   const auto said = [&fencing](std::initializer_list<Msg> ids) {
-    return std::ranges::any_of(fencing.statements, [&](const Statement& statement) {
+    return std::ranges::any_of(fencing.statements, [&](const RunFinding& statement) {
       return contains(ids, statement.text.id);
     });
   };
@@ -86,42 +85,41 @@ void add_data_options(Gap& gap, const Assessment& assessment, const Cluster& clu
   if (!rule_entry(gap.rule).breaks) add_options(gap.options, settings);
   add_options(gap.options, data_options(gap.rule, cluster));
   add_options(gap.options, settings);
-  const bool drbd_kept_all = assessment.has(AssessRule::block_loss, RuleState::met);
+  const bool drbd_kept_all = assessment.has(AssessRule::block_loss, Verdict::pass);
   if (gap.rule == AssessRule::service_loss && !drbd_kept_all)
     add_options(gap.options, {{Msg::opt_protocol, Msg::opt_protocol_cost}});
 }
 
 bool lacks_canary(const RuleResult& result) {
-  return std::ranges::any_of(result.statements, [](const Statement& statement) {
+  return std::ranges::any_of(result.statements, [](const RunFinding& statement) {
     return statement.text.id == Msg::evidence_no_canary;
   });
 }
 
-// The change faster-detection has nothing to add then.
-bool pings_often(const std::vector<const AssessedRun*>& runs, const Cluster& cluster) {
+// Whether DRBD already pings as often as the remedy faster-detection would make it.
+bool pings_often(const Rows& runs, const Cluster& cluster) {
   constexpr double kPingOfFasterDetectionMs = 3000;
-  return std::ranges::all_of(runs, [&cluster](const AssessedRun* run) {
-    return drbd_setting(run->run.environment, cluster, "ping-int").value <=
+  return std::ranges::all_of(runs, [&cluster](const Row& run) {
+    return drbd_setting(run->made_with->environment, cluster, "ping-int").value <=
            kPingOfFasterDetectionMs;
   });
 }
 
 Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster& cluster,
-           const std::vector<const AssessedRun*>& runs, const std::vector<EarlyProtocol>& protocols,
-           bool drbd_nine) {
+           const Rows& runs, const std::vector<EarlyProtocol>& protocols, bool drbd_nine) {
   Gap gap{result.rule, result.state, {}, {}, {}};
-  const bool missed = result.state == RuleState::not_met;
+  const bool missed = result.state == Verdict::fail;
   std::set<std::size_t> needs;
   std::vector<Text> titles;
   for (std::size_t i = 0; i < result.statements.size(); ++i) {
-    const Statement& statement = result.statements[i];
-    if (statement.state != result.state) continue;
+    const RunFinding& statement = result.statements[i];
+    if (statement.verdict != result.state) continue;
     gap.evidence.push_back(i);
     if (!statement.need || !needs.insert(*statement.need).second) continue;
     const FaultNeed& need = assessment.needs[*statement.need].need;
     titles.push_back(need.title());
-    for (const AssessedRun* run : runs)
-      if (const Text& advice = run->run.report.path.first_advice;
+    for (const Row& run : runs)
+      if (const Text& advice = run->path_advice;
           missed &&
           (result.rule == AssessRule::served_again || result.rule == AssessRule::target) &&
           !advice.empty() && is_run_of(*run, need))
@@ -169,8 +167,7 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
 
 }  // namespace
 
-void find_single_points(Assessment& assessment, const Cluster& cluster,
-                        const std::vector<std::vector<const AssessedRun*>>& runs_of_need) {
+void find_single_points(Assessment& assessment, const Cluster& cluster) {
   std::set<std::string> named;
   for (std::size_t i = 0; i < assessment.needs.size(); ++i) {
     const NeedResult& result = assessment.needs[i];
@@ -179,41 +176,34 @@ void find_single_points(Assessment& assessment, const Cluster& cluster,
                       result.outcome == NeedOutcome::by_operator;
     if (!down || result.need.is_pair()) continue;
     // The worst run is the evidence.
-    const AssessedRun* worst = nullptr;
-    for (const AssessedRun* run : runs_of_need[i]) {
-      if (run->run.report.attended || !run->run.report.rto.outage_observed) continue;
-      if (worst == nullptr || run->run.report.rto.upper_ms.value_or(1e18) >
-                                  worst->run.report.rto.upper_ms.value_or(1e18))
+    Row worst;
+    for (const Row& run : result.runs) {
+      if (run->attended || !run->outage.observed) continue;
+      if (!worst || run->outage.upper_ms.value_or(1e18) > worst->outage.upper_ms.value_or(1e18))
         worst = run;
     }
-    if (worst == nullptr || !named.insert(key_of(cluster, result.need)).second) continue;
+    if (!worst || !named.insert(key_of(cluster, result.need)).second) continue;
     const bool operator_helps = meets(assessment, AssessRule::served_again, i);
     std::vector<Text> parts = roles_of(cluster, result.need);
-    for (const HopCourse& course : worst->run.report.path.hops)
-      if (takes_node_away(worst->run.report) && course.hop.has_pods() &&
-          course.hop.kind != HopKind::pod && course.hop.is_certain &&
-          course.hop.is_only_on(result.need.node))
-        parts.push_back(course.hop.title());
-    std::vector<TextValue> values{component_of(result.need), parts, worst->run.report.rto.outage()};
-    if (!operator_helps)
-      values.emplace_back(DurationValue{held_ms(worst->run.report, worst->scenario)});
+    if (const auto hops = worst->lone_hops.find(result.need.node); hops != worst->lone_hops.end())
+      parts.insert(parts.end(), hops->second.begin(), hops->second.end());
+    std::vector<TextValue> values{component_of(result.need), parts, worst->outage};
+    if (!operator_helps) values.emplace_back(DurationValue{held_ms(*worst)});
     assessment.single_points.push_back(
         {i,
          component_of(result.need),
          {operator_helps ? Msg::sp_operator : Msg::sp_undo, std::move(values)},
          operator_helps,
-         ref_of(*worst)});
+         worst});
   }
 }
 
-void find_gaps(Assessment& assessment, const Cluster& cluster,
-               const std::vector<const AssessedRun*>& runs) {
+void find_gaps(Assessment& assessment, const Cluster& cluster, const Rows& runs) {
   std::vector<EarlyProtocol> protocols;
   bool drbd_nine = false;
-  for (const AssessedRun* run : runs) {
-    if (lost_acknowledged_data(run->run.report))
-      add_protocols(protocols, early_protocols(run->run.environment));
-    for (const auto& [program, version] : run->run.report.versions)
+  for (const Row& run : runs) {
+    if (run->lost_data) add_protocols(protocols, early_protocols(run->made_with->environment));
+    for (const auto& [program, version] : run->versions)
       if (program.starts_with("drbd@") && quorum_support(version) == QuorumSupport::there)
         drbd_nine = true;
   }
@@ -221,7 +211,7 @@ void find_gaps(Assessment& assessment, const Cluster& cluster,
        {ClusterClass::backup_like, ClusterClass::data_ha, ClusterClass::ha}) {
     NextClass next{value, {}};
     for (const RuleResult& result : assessment.rules)
-      if (rule_entry(result.rule).needed == value && result.state != RuleState::met)
+      if (rule_entry(result.rule).needed == value && result.state != Verdict::pass)
         next.gaps.push_back(gap_of(result, assessment, cluster, runs, protocols, drbd_nine));
     if (!next.gaps.empty()) assessment.next.push_back(std::move(next));
   }

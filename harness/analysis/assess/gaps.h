@@ -6,9 +6,7 @@
 
 namespace ernstfall {
 
-void find_single_points(Assessment& assessment, const Cluster& cluster,
-                        const std::vector<std::vector<const AssessedRun*>>& runs_of_need);
-void find_gaps(Assessment& assessment, const Cluster& cluster,
-               const std::vector<const AssessedRun*>& runs);
+void find_single_points(Assessment& assessment, const Cluster& cluster);
+void find_gaps(Assessment& assessment, const Cluster& cluster, const Rows& runs);
 
 }  // namespace ernstfall

@@ -24,26 +24,27 @@ const NeedEntry& need_entry(NeedKind kind) {
 }
 
 // A guard kept the second of two faults away, so the first was cut short and tests nothing.
-bool is_half_a_pair(const AssessedRun& run) {
-  const std::vector<FaultStep>& steps = run.scenario.faults;
-  return run.run.report.aborted.id == Msg::rec_not_applied &&
+bool is_half_a_pair(const RunRow& run) {
+  const std::vector<FaultStep>& steps = run.made_with->scenario.faults;
+  return run.aborted.id == Msg::rec_not_applied &&
          std::ranges::any_of(
              steps, [&steps](const FaultStep& step) { return step.fault != steps.front().fault; });
 }
 
 // Every fault of the run is this one, on this node: then it is a single fault, however often.
-bool is_single(const AssessedRun& run) {
-  const auto& faults = run.run.report.faults;
-  return !run.run.report.soak && !run.scenario.is_series() && !faults.empty() &&
+bool is_single(const RunRow& run) {
+  const auto& faults = run.faults;
+  return !run.soak && !run.made_with->scenario.is_series() && !faults.empty() &&
          !is_half_a_pair(run) && std::ranges::all_of(faults, [&](const FaultResult& fault) {
            return fault.fault == faults.front().fault && fault.node == faults.front().node;
          });
 }
 
 // The run that targeted the pod knows where it was.
-bool is_on(const AssessedRun& run, const FaultResult& fault, const std::string& node) {
+bool is_on(const RunRow& run, const FaultResult& fault, const std::string& node) {
   if (node != kServiceNode) return fault.node == node;
-  return !run.scenario.faults.empty() && run.scenario.faults.front().on == kServiceNode;
+  return !run.made_with->scenario.faults.empty() &&
+         run.made_with->scenario.faults.front().on == kServiceNode;
 }
 
 std::string text_param(const FaultStep& step, const std::string& name) {
@@ -53,24 +54,24 @@ std::string text_param(const FaultStep& step, const std::string& name) {
 
 // Where the cluster file does not name the service's units, each is believed to be one; and pods
 // have none.
-bool hits_service(const AssessedRun& run) {
-  const auto& service = run.cluster.service;
-  if (!service || service->units.empty() || run.scenario.faults.empty()) return true;
-  std::string unit = text_param(run.scenario.faults.front(), "unit");
+bool hits_service(const RunRow& run) {
+  const auto& service = run.made_with->cluster.service;
+  if (!service || service->units.empty() || run.made_with->scenario.faults.empty()) return true;
+  std::string unit = text_param(run.made_with->scenario.faults.front(), "unit");
   if (unit.empty()) return true;
   if (!unit.ends_with(".service")) unit += ".service";  // as the faults take it
   return contains(service->units, unit);
 }
 
 // A single port, or DRBD's own connection, is the link of two replicas, and not that of users.
-bool cuts_link(const AssessedRun& run, const FaultResult& fault, const std::string& a,
+bool cuts_link(const RunRow& run, const FaultResult& fault, const std::string& a,
                const std::string& b, bool both_hold_data) {
   if (!is_on(run, fault, a) && !is_on(run, fault, b)) return false;
   const std::string& other = is_on(run, fault, a) ? b : a;
   if (fault.traits.has(FaultTrait::replication_alone) && !both_hold_data) return false;
   // DRBD told to disconnect leaves all of its peers.
   if (fault.traits.has(FaultTrait::peer_told)) return true;
-  return std::ranges::any_of(run.scenario.faults, [&](const FaultStep& step) {
+  return std::ranges::any_of(run.made_with->scenario.faults, [&](const FaultStep& step) {
     return step.fault == fault.fault && text_param(step, "from") == other;
   });
 }
@@ -82,9 +83,9 @@ bool overlap(const FaultResult& first, const FaultResult& second) {
          (!second.undone_at || *first.effect_at < *second.undone_at);
 }
 
-bool is_pair_of(const AssessedRun& run, const FaultNeed& need) {
-  const auto& faults = run.run.report.faults;
-  if (run.run.report.soak) return false;
+bool is_pair_of(const RunRow& run, const FaultNeed& need) {
+  const auto& faults = run.faults;
+  if (run.soak) return false;
   for (const FaultResult& first : faults)
     for (const FaultResult& second : faults) {
       if (&first == &second || !overlap(first, second) || second.node != need.node) continue;
@@ -108,10 +109,10 @@ bool is_pair_of(const AssessedRun& run, const FaultNeed& need) {
 
 // The guard `last-quorum` lets no run take a majority of DRBD's members away. Cutting off the
 // Primary leaves it just as alone.
-bool leaves_primary_alone(const AssessedRun& run) {
+bool leaves_primary_alone(const RunRow& run) {
   if (!is_single(run)) return false;
-  const FaultResult& fault = run.run.report.faults.front();
-  const Node* node = run.cluster.find_node(fault.node);
+  const FaultResult& fault = run.faults.front();
+  const Node* node = run.made_with->cluster.find_node(fault.node);
   return fault.traits.has(FaultTrait::node_isolated) && node != nullptr &&
          node->has_role("drbd-primary");
 }
@@ -241,19 +242,19 @@ Result<std::vector<FaultNeed>> needs_of(const Cluster& cluster) {
   return needs;
 }
 
-bool is_run_of(const AssessedRun& run, const FaultNeed& need) {
+bool is_run_of(const RunRow& run, const FaultNeed& need) {
   if (need.kind == NeedKind::quorum_pair && leaves_primary_alone(run)) return true;
   if (need.is_pair()) return is_pair_of(run, need);
   if (!is_single(run)) return false;
-  const FaultResult& fault = run.run.report.faults.front();
+  const FaultResult& fault = run.faults.front();
   if (!fault.traits.has_any(need_entry(need.kind).faults)) return false;
   const bool of_process =
       need.kind == NeedKind::process_dies || need.kind == NeedKind::process_hangs;
   if (of_process && !hits_service(run)) return false;
   if (need.kind != NeedKind::link) return is_on(run, fault, need.node);
   const auto has_data = [&](const std::string& name) {
-    const Node* node = run.cluster.find_node(name);
-    return node != nullptr && holds_data(run.cluster, *node);
+    const Node* node = run.made_with->cluster.find_node(name);
+    return node != nullptr && holds_data(run.made_with->cluster, *node);
   };
   return cuts_link(run, fault, need.node, need.peer, has_data(need.node) && has_data(need.peer));
 }

@@ -22,11 +22,10 @@ void add_scenario(AssessPlan& plan, const Scenario& scenario, std::size_t need) 
 
 }  // namespace
 
-AssessedRun as_run(const Scenario& scenario, const Cluster& cluster) {
-  AssessedRun run;
-  run.cluster = cluster;
-  run.scenario = scenario;
-  run.run.report.soak = scenario.soak.has_value();
+RunRow as_run(const Scenario& scenario, const Cluster& cluster) {
+  RunRow run;
+  run.made_with = std::make_shared<MadeWith>(MadeWith{{}, cluster, scenario});
+  run.soak = scenario.soak.has_value();
   TimeNs next{};
   for (const FaultStep& step : scenario.faults) {
     const TimeNs begin = step.at ? step.at->count() : next;
@@ -43,7 +42,7 @@ AssessedRun as_run(const Scenario& scenario, const Cluster& cluster) {
       fault.node = node;
       fault.effect_at = begin;
       fault.undone_at = end;
-      run.run.report.faults.push_back(std::move(fault));
+      run.faults.push_back(std::move(fault));
     }
   }
   return run;
@@ -52,7 +51,7 @@ AssessedRun as_run(const Scenario& scenario, const Cluster& cluster) {
 Result<AssessPlan> plan_assessment(const std::vector<Scenario>& scenarios, const Cluster& cluster) {
   AssessPlan plan;
   ERNSTFALL_TRY(plan.needs, needs_of(cluster));
-  std::vector<AssessedRun> runs;
+  std::vector<RunRow> runs;
   for (const Scenario& scenario : scenarios) runs.push_back(as_run(scenario, cluster));
   const auto chosen = [&](const auto& is_fitting) {
     std::vector<const Scenario*> fitting;
@@ -64,14 +63,12 @@ Result<AssessPlan> plan_assessment(const std::vector<Scenario>& scenarios, const
     return tagged;
   };
   for (std::size_t need = 0; need < plan.needs.size(); ++need) {
-    const auto found =
-        chosen([&](const AssessedRun& run) { return is_run_of(run, plan.needs[need]); });
+    const auto found = chosen([&](const RunRow& run) { return is_run_of(run, plan.needs[need]); });
     if (found.empty()) plan.missing.push_back(need);
     for (const Scenario* scenario : found) add_scenario(plan, *scenario, need);
   }
   for (const EverydayKind kind : everyday_events_of(cluster)) {
-    const auto found =
-        chosen([kind](const AssessedRun& run) { return everyday_kind(run) == kind; });
+    const auto found = chosen([kind](const RunRow& run) { return everyday_kind(run) == kind; });
     if (found.empty()) plan.missing_events.push_back(kind);
     for (const Scenario* scenario : found)
       plan.scenarios.push_back({scenario, {}, kind, shortest_run(*scenario)});

@@ -26,7 +26,7 @@ struct AssessPlan {
 };
 
 // How the scenario would look as a run in which everything went as written.
-AssessedRun as_run(const Scenario& scenario, const Cluster& cluster);
+RunRow as_run(const Scenario& scenario, const Cluster& cluster);
 
 // For each fault and everyday event: all tagged scenarios that inject it, or else the first that injects it.
 // Errc::usage: as needs_of().

@@ -1,132 +1,125 @@
 // rules: the rubric as a table, and what one run shows about each rule.
 #include "harness/analysis/assess/rules.h"
 
-#include "harness/analysis/verdict/observer.h"
-#include "harness/foundation/core/lists.h"
-
 namespace ernstfall {
 namespace {
 
-Statement statement(RuleState state, Msg id, std::vector<TextValue> values,
-                    const AssessedRun& run) {
-  return {state, std::nullopt, {id, std::move(values)}, ref_of(run)};
-}
-
-Statement judge_check(const CheckType& type, const AssessedRun& run, const Text& title) {
+RunFinding judge_check(const CheckType& type, const Row& run, const Text& title) {
   const std::string name(type.name);
-  const CheckResult* check = find_by(run.run.report.checks, &CheckResult::name, name);
+  const CheckResult* check = run->check(type);
   if (check == nullptr) {
     const bool canary = type.invariant == Invariant::data;
-    return statement(RuleState::untested,
-                     canary ? Msg::evidence_no_canary : Msg::evidence_check_missing,
-                     {inner(title), name}, run);
+    return {Verdict::unknown,
+            {canary ? Msg::evidence_no_canary : Msg::evidence_check_missing, {inner(title), name}},
+            run};
   }
   if (check->verdict == Verdict::unknown)
-    return statement(RuleState::untested, Msg::evidence_check_unknown,
-                     {inner(title), name, inner(check->message)}, run);
+    return {Verdict::unknown,
+            {Msg::evidence_check_unknown, {inner(title), name, inner(check->message)}},
+            run};
   if (check->verdict == Verdict::fail)
-    return statement(RuleState::not_met, Msg::evidence_check_broken,
-                     {inner(title), name, inner(check->message)}, run);
-  return statement(RuleState::met, Msg::evidence_check_held, {inner(title), name}, run);
+    return {Verdict::fail,
+            {Msg::evidence_check_broken, {inner(title), name, inner(check->message)}},
+            run};
+  return {Verdict::pass, {Msg::evidence_check_held, {inner(title), name}}, run};
 }
 
 // Two Primaries, or two pods that write to the same files.
-Statement judge_one_writer(const AssessedRun& run, const Text& title) {
-  if (!run.cluster.serves_from_pods()) return judge_check(kSinglePrimary, run, title);
-  Statement pods = judge_check(kSinglePod, run, title);
-  if (!run.cluster.drbd) return pods;
-  Statement primaries = judge_check(kSinglePrimary, run, title);
-  const bool pods_are_worse = merge(pods.state, primaries.state) == pods.state;
+RunFinding judge_one_writer(const Row& run, const Text& title) {
+  if (!run->made_with->cluster.serves_from_pods()) return judge_check(kSinglePrimary, run, title);
+  RunFinding pods = judge_check(kSinglePod, run, title);
+  if (!run->made_with->cluster.drbd) return pods;
+  RunFinding primaries = judge_check(kSinglePrimary, run, title);
+  const bool pods_are_worse = merge(pods.verdict, primaries.verdict) == pods.verdict;
   return pods_are_worse ? pods : primaries;
 }
 
-Statement judge_service_loss(const AssessedRun& run, const Text& title) {
-  const RpoResult& rpo = run.run.report.rpo;
+RunFinding judge_service_loss(const Row& run, const Text& title) {
+  const RpoResult& rpo = run->rpo;
   if (const std::uint64_t lost = rpo.unusable(); lost > 0)
-    return statement(RuleState::not_met,
-                     rpo.stuck_for_good > 0 ? Msg::evidence_unusable : Msg::evidence_lost,
-                     {inner(title), CountValue{lost}, CountValue{rpo.acknowledged}}, run);
+    return {Verdict::fail,
+            {rpo.stuck_for_good > 0 ? Msg::evidence_unusable : Msg::evidence_lost,
+             {inner(title), CountValue{lost}, CountValue{rpo.acknowledged}}},
+            run};
   if (rpo.acknowledged == 0)
-    return statement(RuleState::untested, Msg::evidence_no_ledger, {inner(title)}, run);
-  if (rpo.unaudited > 0 || rpo.stuck > 0)
-    return statement(RuleState::untested, Msg::evidence_not_audited,
-                     {inner(title), CountValue{rpo.acknowledged}, CountValue{rpo.unaudited},
-                      CountValue{rpo.stuck}},
-                     run);
-  return statement(RuleState::met, Msg::evidence_none_lost,
-                   {inner(title), CountValue{rpo.acknowledged}}, run);
+    return {Verdict::unknown, {Msg::evidence_no_ledger, {inner(title)}}, run};
+  if (rpo.not_read_back() > 0)
+    return {Verdict::unknown,
+            {Msg::evidence_not_audited,
+             {inner(title), CountValue{rpo.acknowledged}, CountValue{rpo.unaudited},
+              CountValue{rpo.stuck}}},
+            run};
+  return {
+      Verdict::pass, {Msg::evidence_none_lost, {inner(title), CountValue{rpo.acknowledged}}}, run};
 }
 
 // `by_operator`: whether being served again by the operator is enough.
-Statement judge_served(const AssessedRun& run, const Text& title, bool by_operator) {
-  const RunReport& report = run.run.report;
-  const OutageResult& rto = report.worst_ended_outage();
+RunFinding judge_served(const Row& run, const Text& title, bool by_operator) {
+  const OutageFigures& rto = run->worst_ended;
   const OutageValue outage = rto.outage();
   if (!rto.problem.empty() || !rto.lower_ms)
-    return statement(RuleState::untested, Msg::evidence_outage_unknown,
-                     {inner(title), inner(rto.problem)}, run);
-  if (was_blind_in_fault(report))
-    return statement(RuleState::untested, Msg::evidence_outage_unknown,
-                     {inner(title), inner(blind_text(report.blind))}, run);
+    return {
+        Verdict::unknown, {Msg::evidence_outage_unknown, {inner(title), inner(rto.problem)}}, run};
+  if (!run->blind.empty())
+    return {
+        Verdict::unknown, {Msg::evidence_outage_unknown, {inner(title), inner(run->blind)}}, run};
   if (!rto.outage_observed)
     return rto.upper_ms
-               ? statement(RuleState::met, Msg::evidence_served, {inner(title), outage}, run)
-               : statement(RuleState::untested, Msg::evidence_outage_unknown,
-                           {inner(title), std::string("-")}, run);
+               ? RunFinding{Verdict::pass, {Msg::evidence_served, {inner(title), outage}}, run}
+               : RunFinding{Verdict::unknown,
+                            {Msg::evidence_outage_unknown, {inner(title), std::string("-")}},
+                            run};
   switch (rto.recovered_by) {
     case RecoveredBy::itself:
-      return statement(RuleState::met, Msg::evidence_by_itself, {inner(title), outage}, run);
+      return {Verdict::pass, {Msg::evidence_by_itself, {inner(title), outage}}, run};
     case RecoveredBy::operator_steps:
-      return statement(by_operator ? RuleState::met : RuleState::not_met, Msg::evidence_by_operator,
-                       {inner(title), outage}, run);
+      return {by_operator ? Verdict::pass : Verdict::fail,
+              {Msg::evidence_by_operator, {inner(title), outage}},
+              run};
     case RecoveredBy::undo:
-      return statement(
-          RuleState::not_met, Msg::evidence_by_undo,
-          {inner(title), rto.whole_length(), DurationValue{held_ms(report, run.scenario)}}, run);
+      return {
+          Verdict::fail,
+          {Msg::evidence_by_undo, {inner(title), rto.whole_length(), DurationValue{held_ms(*run)}}},
+          run};
     case RecoveredBy::repair:
-      return statement(RuleState::not_met, Msg::evidence_by_repair,
-                       {inner(title), rto.whole_length()}, run);
+      return {Verdict::fail, {Msg::evidence_by_repair, {inner(title), rto.whole_length()}}, run};
     case RecoveredBy::nobody:
       break;
   }
-  return statement(RuleState::not_met, Msg::evidence_not_back, {inner(title), outage}, run);
+  return {Verdict::fail, {Msg::evidence_not_back, {inner(title), outage}}, run};
 }
 
-Statement judge_target(const AssessedRun& run, const Text& title, const AssessSettings& settings) {
-  const OutageResult& rto = run.run.report.longest_outage();
+RunFinding judge_target(const Row& run, const Text& title, const AssessSettings& settings) {
+  const OutageFigures& rto = run->longest;
   const OutageValue outage = rto.outage();
-  const auto allowed = settings.target_ms ? settings.target_ms : run.run.report.rto_allowed_ms;
+  const auto allowed = settings.target_ms ? settings.target_ms : run->outage_allowed_ms;
   if (!rto.problem.empty() || !rto.lower_ms)
-    return statement(RuleState::untested, Msg::evidence_outage_unknown,
-                     {inner(title), inner(rto.problem)}, run);
-  if (!allowed)
-    return statement(RuleState::untested, Msg::evidence_no_target, {inner(title), outage}, run);
+    return {
+        Verdict::unknown, {Msg::evidence_outage_unknown, {inner(title), inner(rto.problem)}}, run};
+  if (!allowed) return {Verdict::unknown, {Msg::evidence_no_target, {inner(title), outage}}, run};
   const std::vector<TextValue> values{inner(title), outage, DurationValue{*allowed}};
-  if (*rto.lower_ms > *allowed)
-    return statement(RuleState::not_met, Msg::evidence_within, values, run);
+  if (*rto.lower_ms > *allowed) return {Verdict::fail, {Msg::evidence_within, values}, run};
   // An outage that only the test ended proves no upper limit.
   if (rto.upper_ms && *rto.upper_ms <= *allowed && !rto.ended_by_test_ms)
-    return statement(RuleState::met, Msg::evidence_within, values, run);
-  return statement(
-      RuleState::untested,
-      rto.ended_by_test_ms ? Msg::evidence_ended_by_test : Msg::evidence_within_unknown, values,
-      run);
+    return {Verdict::pass, {Msg::evidence_within, values}, run};
+  return {
+      Verdict::unknown,
+      {rto.ended_by_test_ms ? Msg::evidence_ended_by_test : Msg::evidence_within_unknown, values},
+      run};
 }
 
-Statement judge_redundancy(const AssessedRun& run, const Text& title) {
-  const RunReport& report = run.run.report;
-  const CheckResult* check = find_by(report.checks, &CheckResult::name, kConverged.name);
+RunFinding judge_redundancy(const Row& run, const Text& title) {
+  const CheckResult* check = run->check(kConverged);
   if (check == nullptr || check->verdict == Verdict::unknown)
-    return statement(RuleState::untested, Msg::evidence_redundancy_unknown, {inner(title)}, run);
+    return {Verdict::unknown, {Msg::evidence_redundancy_unknown, {inner(title)}}, run};
   if (check->verdict == Verdict::fail)
-    return statement(RuleState::not_met, Msg::evidence_not_redundant,
-                     {inner(title), inner(check->message)}, run);
-  const auto& restored = report.rto.redundancy_ms;
-  if (!restored) return statement(RuleState::met, Msg::evidence_redundant_end, {inner(title)}, run);
+    return {
+        Verdict::fail, {Msg::evidence_not_redundant, {inner(title), inner(check->message)}}, run};
+  const auto& restored = run->redundancy_ms;
+  if (!restored) return {Verdict::pass, {Msg::evidence_redundant_end, {inner(title)}}, run};
   if (restored->upper <= 0)
-    return statement(RuleState::met, Msg::evidence_redundant_kept, {inner(title)}, run);
-  return statement(RuleState::met, Msg::evidence_redundant, {inner(title), time_value(*restored)},
-                   run);
+    return {Verdict::pass, {Msg::evidence_redundant_kept, {inner(title)}}, run};
+  return {Verdict::pass, {Msg::evidence_redundant, {inner(title), time_value(*restored)}}, run};
 }
 
 }  // namespace
@@ -162,28 +155,19 @@ const RuleEntry& rule_entry(AssessRule rule) {
   return assessment_rules()[static_cast<std::size_t>(rule)];
 }
 
-double held_ms(const RunReport& report, const Scenario& scenario) {
+double held_ms(const RunRow& run) {
   // A run that waits for the cluster to recover keeps its fault for longer than the scenario says.
-  const FaultResult& fault = report.faults.front();
+  const FaultResult& fault = run.faults.front();
   if (fault.effect_at && fault.undo_begin_at) return to_ms(*fault.undo_begin_at - *fault.effect_at);
-  return scenario.faults.empty() ? 0 : to_ms(scenario.faults.front().hold.count());
-}
-
-RuleState merge(RuleState a, RuleState b) {
-  if (a == RuleState::not_met || b == RuleState::not_met) return RuleState::not_met;
-  if (a == RuleState::untested || b == RuleState::untested) return RuleState::untested;
-  return RuleState::met;
-}
-
-RunRef ref_of(const AssessedRun& run) {
-  return {run.run.folder, run.run.report.run_id, run.run.report.scenario, run.run.has_page};
+  const std::vector<FaultStep>& steps = run.made_with->scenario.faults;
+  return steps.empty() ? 0 : to_ms(steps.front().hold.count());
 }
 
 bool is_safety_rule(AssessRule rule) {
   return rule_entry(rule).breaks || rule == AssessRule::service_loss;
 }
 
-Statement judge_safety(AssessRule rule, const AssessedRun& run, const Text& title) {
+RunFinding judge_safety(AssessRule rule, const Row& run, const Text& title) {
   switch (rule) {
     case AssessRule::one_primary:
       return judge_one_writer(run, title);
@@ -198,8 +182,8 @@ Statement judge_safety(AssessRule rule, const AssessedRun& run, const Text& titl
   }
 }
 
-Statement judge_recovery(AssessRule rule, const AssessedRun& run, const Text& title,
-                         const AssessSettings& settings) {
+RunFinding judge_recovery(AssessRule rule, const Row& run, const Text& title,
+                          const AssessSettings& settings) {
   switch (rule) {
     case AssessRule::served_again:
       return judge_served(run, title, true);

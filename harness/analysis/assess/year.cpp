@@ -15,7 +15,6 @@ constexpr double kDaysPerYear = 365.25;
 constexpr double kShortestJournalDays = 30;
 constexpr int kEnoughToCount = 3;
 
-using Runs = std::vector<const AssessedRun*>;
 using Needs = YearPart::Needs;
 
 std::optional<YearEvent> event_of(const FaultNeed& need, const Cluster& cluster) {
@@ -72,16 +71,15 @@ std::optional<Downtime> mean(const std::vector<Downtime>& all) {
 }
 
 // Moving the service back is a second outage, and part of what the event costs.
-Downtime failback(const RunReport& report) {
-  const double ms = report.rto.failback ? likely_ms(*report.rto.failback).value_or(0) : 0;
+Downtime failback(const RunRow& run) {
+  const double ms = run.failback ? likely_ms(*run.failback).value_or(0) : 0;
   return {ms, ms};
 }
 
 class Costing {
  public:
-  Costing(const Assessment& assessment, const std::vector<AssessedRun>& runs,
-          const Cluster& cluster)
-      : assessment_(assessment), runs_(runs), cluster_(cluster) {
+  Costing(const Assessment& assessment, const Cluster& cluster)
+      : assessment_(assessment), cluster_(cluster) {
     year_.config = assessment.settings.year.value_or(cluster.year.value_or(YearConfig()));
   }
 
@@ -100,32 +98,25 @@ class Costing {
 
  private:
   YearPart& begin(YearEvent event, std::string id, const std::string& node, Text title,
-                  const std::vector<RunRef>& runs) {
+                  const Rows& runs) {
     YearPart part{std::move(id), event, std::move(title),
                   frequency_of(event, node, year_.config, assessment_.settings.journals)};
     part.runs = runs;
-    for (const AssessedRun* run : runs_of(part)) part.lost += run->run.report.rpo.unusable();
+    for (const Row& run : part.runs) part.lost += run->rpo.unusable();
     return year_.parts.emplace_back(std::move(part));
   }
 
-  Runs runs_of(const YearPart& part) const {
-    Runs found;
-    for (const AssessedRun& run : runs_)
-      if (contains(part.runs, &RunRef::folder, run.run.folder)) found.push_back(&run);
-    return found;
-  }
-
   // An outage that only the test or the operator ended is charged the wait in place of the test's.
-  std::optional<Downtime> cost(const Impact& step, const RunReport& report, Needs needs,
-                               bool may_wait, bool& waited) const {
+  std::optional<Downtime> cost(const StepCost& step, const RunRow& run, Needs needs, bool may_wait,
+                               bool& waited) const {
     const double wait_ms = to_ms(
         (year_.config.reaction + (needs == Needs::repair ? year_.config.repair : Nanos())).count());
     const auto of = [&](const OutageValue& outage) {
       const double ms = likely_ms(outage).value_or(0);
       if (!outage.observed) return ms;
-      if (report.attended && report.rto.recovered_by == RecoveredBy::operator_steps) {
+      if (run.attended && run.recovered_by == RecoveredBy::operator_steps) {
         waited = true;
-        return wait_ms + std::max(0.0, ms - report.rto.reaction_ms.value_or(0));
+        return wait_ms + std::max(0.0, ms - run.reaction_ms.value_or(0));
       }
       if (outage.upper_ms && !(may_wait && outage.ended_by_test_ms)) return ms;
       waited = true;
@@ -137,24 +128,23 @@ class Costing {
 
   // The mean of `runs`; each is the sum of the steps that `is_meant`, and the failback.
   template <typename IsMeant>
-  void charge(YearPart& part, const Runs& runs, Needs needs, bool may_wait,
+  void charge(YearPart& part, const Rows& runs, Needs needs, bool may_wait,
               IsMeant is_meant) const {
     std::vector<Downtime> costs;
     bool waited = false;
-    for (const AssessedRun* run : runs) {
-      const RunReport& report = run->run.report;
+    for (const Row& run : runs) {
       std::vector<Downtime> steps;
       bool is_whole = true;
-      bool has_moved = !report.is_series();
-      for (const Impact& step : report.impacts) {
+      bool has_moved = !run->is_series;
+      for (const StepCost& step : run->impacts) {
         if (!is_meant(step)) continue;
-        const auto one = cost(step, report, needs, may_wait, waited);
+        const auto one = cost(step, *run, needs, may_wait, waited);
         is_whole = is_whole && one;
         if (one) steps.push_back(*one);
-        has_moved = has_moved || !step.taken_over_by.empty();
+        has_moved = has_moved || step.was_taken_over;
       }
       if (steps.empty() || (!is_whole && part.event != YearEvent::line_drops)) continue;
-      Downtime sum = has_moved ? failback(report) : Downtime();
+      Downtime sum = has_moved ? failback(*run) : Downtime();
       for (const Downtime& one : steps) sum += one;
       // The steps of a sweep are so many events; those of another run are one.
       costs.push_back(part.event == YearEvent::line_drops
@@ -166,17 +156,16 @@ class Costing {
   }
 
   void add_fault(YearPart& part) const {
-    Runs alone;
-    Runs by_runbook;
-    for (const AssessedRun* run : runs_of(part)) {
-      const RunReport& report = run->run.report;
-      if (!report.attended)
+    Rows alone;
+    Rows by_runbook;
+    for (const Row& run : part.runs) {
+      if (!run->attended)
         alone.push_back(run);
-      else if (report.rto.recovered_by == RecoveredBy::operator_steps)
+      else if (run->recovered_by == RecoveredBy::operator_steps)
         by_runbook.push_back(run);
     }
     // A fault that is repeated is still charged once.
-    const auto is_first = [](const Impact& step) { return step.is_first; };
+    const auto is_first = [](const StepCost& step) { return step.is_first; };
     charge(part, alone, needs_repair(part.event) ? Needs::repair : Needs::person, true, is_first);
     if (by_runbook.empty() || (part.each && part.needs == Needs::nobody)) return;
     YearPart attended = part;
@@ -188,7 +177,7 @@ class Costing {
     const EverydayEntry& entry = everyday_entry(result.kind);
     const auto add = [&](YearEvent event, const std::string& node) {
       YearPart& part = begin(event, std::string(entry.id), node, entry.title, result.runs);
-      charge(part, runs_of(part), Needs::person, false, [](const Impact&) { return true; });
+      charge(part, part.runs, Needs::person, false, [](const StepCost&) { return true; });
     };
     switch (result.kind) {
       case EverydayKind::line_drops: {
@@ -214,13 +203,12 @@ class Costing {
                              {Msg::year_reboots, {node.name}}, result.runs);
       // A run does not tell at which node's turn an upload was lost.
       if (!node.has_copy()) part.lost = 0;
-      charge(part, runs_of(part), Needs::person, false,
-             [&node](const Impact& step) { return step.node == node.name; });
+      charge(part, part.runs, Needs::person, false,
+             [&node](const StepCost& step) { return step.node == node.name; });
     }
   }
 
   const Assessment& assessment_;
-  const std::vector<AssessedRun>& runs_;
   const Cluster& cluster_;
   Year year_;
 };
@@ -263,9 +251,8 @@ std::size_t Year::with_loss() const {
       std::ranges::count_if(parts, [](const YearPart& part) { return part.lost > 0; }));
 }
 
-Year year_of(const Assessment& assessment, const std::vector<AssessedRun>& runs,
-             const Cluster& cluster) {
-  return year::Costing(assessment, runs, cluster).all();
+Year year_of(const Assessment& assessment, const Cluster& cluster) {
+  return year::Costing(assessment, cluster).all();
 }
 
 }  // namespace ernstfall

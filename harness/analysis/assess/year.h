@@ -5,14 +5,13 @@
 #include <optional>
 #include <vector>
 
-#include "harness/analysis/assess/run_ref.h"
+#include "harness/analysis/table/row.h"
 #include "harness/foundation/lang/text.h"
 #include "harness/input/cluster/year.h"
 
 namespace ernstfall {
 
 struct Assessment;
-struct AssessedRun;
 struct Cluster;
 
 struct Frequency {
@@ -21,6 +20,9 @@ struct Frequency {
   Source source = Source::assumed;
   double journal_days = 0;
 };
+constexpr auto enum_names(Frequency::Source /*source*/) {
+  return std::array{"assumed", "stated", "journal"};
+}
 // What the owner states wins over the journal, which counts only if it reaches back far enough.
 Frequency frequency_of(YearEvent event, const std::string& node, const YearConfig& config,
                        const std::vector<JournalCount>& journals);
@@ -40,10 +42,13 @@ struct YearPart {
   std::optional<Downtime> each = {};  // with the assumed waits; none: not measured
   Needs needs = Needs::nobody;        // to end it
   std::uint64_t lost = 0;             // acknowledged uploads, in its runs
-  std::vector<RunRef> runs = {};
+  Rows runs = {};
 
   Downtime a_year() const;
 };
+constexpr auto enum_names(YearPart::Needs /*needs*/) {
+  return std::array{"nobody", "person", "repair"};
+}
 
 struct Year {
   YearConfig config;
@@ -54,8 +59,7 @@ struct Year {
   std::size_t with_loss() const;  // parts
 };
 
-// `assessment` has its needs and everyday events, whose runs are among `runs`.
-Year year_of(const Assessment& assessment, const std::vector<AssessedRun>& runs,
-             const Cluster& cluster);
+// `assessment` has its needs and everyday events.
+Year year_of(const Assessment& assessment, const Cluster& cluster);
 
 }  // namespace ernstfall

@@ -1,7 +1,7 @@
 // comparison: are the runs of a candidate worse than those of a baseline? The rules are in
 // docs/reference/comparison.md, the formulas in statistics.h.
 //
-//   read_runs -> compare_runs -> render() (reports/render.h)
+//   read_rows -> compare_runs -> render() (reports/render.h)
 //
 // Three answers, and the third is never taken for the second:
 //   regression     slower beyond chance and beyond the tolerance, or a write lost, or an invariant
@@ -15,11 +15,10 @@
 #include <string_view>
 #include <vector>
 
-#include "harness/analysis/archive/measures.h"
-#include "harness/analysis/archive/runs.h"
-#include "harness/foundation/core/exit_code.h"
+#include "harness/analysis/table/measures.h"
 #include "harness/foundation/core/result.h"
-#include "harness/foundation/lang/text.h"
+#include "harness/foundation/lang/messages.h"
+#include "harness/foundation/lang/named.h"
 
 namespace ernstfall {
 
@@ -47,10 +46,11 @@ struct CompareSettings {
 constexpr double kShiftConfidence = 0.95;  // two-sided
 constexpr double kPower = 0.9;             // for estimating the repeats needed
 
-enum class CompareOutcome { no_regression, regression, unknown };
-std::string_view compare_outcome_name(CompareOutcome outcome);  // "no-regression" ...
-Text compare_outcome_text(CompareOutcome outcome);  // "REGRESSION", "NOT ENOUGH DATA" ...
-ExitCode exit_code_for(CompareOutcome outcome);
+inline constexpr std::array<Named<Verdict>, 3> kComparisonVerdicts{{
+    {Verdict::pass, "no-regression", Msg::cmp_no_regression},
+    {Verdict::fail, "regression", Msg::cmp_regression},
+    {Verdict::unknown, "unknown", Msg::cmp_unknown},
+}};
 
 struct Measure : MeasureId {
   SampleSummary base = {};
@@ -61,7 +61,7 @@ struct Measure : MeasureId {
   double alpha = 0;                  // threshold for p
   double tolerance = 0;
   double rule_out = 0;
-  CompareOutcome outcome = CompareOutcome::unknown;
+  Verdict outcome = Verdict::unknown;
   bool decides = true;      // false: it may add a regression, but being unknown changes nothing
   bool better = false;      // beyond chance and beyond the tolerance
   bool after_test = false;  // the test ended every run's time: only the part after that is judged
@@ -102,31 +102,29 @@ struct ScenarioComparison {
   std::size_t environment_more = 0;  // differences beyond those listed
   std::size_t base_runs = 0;         // that count
   std::size_t candidate_runs = 0;
-  std::vector<LeftOutRun> base_left_out;
-  std::vector<LeftOutRun> candidate_left_out;
+  std::vector<RunFinding> base_left_out;
+  std::vector<RunFinding> candidate_left_out;
   std::vector<Measure> measures;
   std::optional<ThresholdShift> threshold;  // then there are no measures
-  CompareOutcome outcome = CompareOutcome::unknown;
+  Verdict outcome = Verdict::unknown;
   std::vector<Text> reasons;                 // why the outcome is what it is, in words
   std::optional<std::size_t> repeats;        // runs needed per side
   std::optional<std::size_t> repeats_least;  // if that is not known yet: the minimum
 };
 
 struct ComparisonReport {
-  int schema_version = 1;
   std::string base;  // as given
   std::string candidate;
   CompareSettings settings;
   std::vector<ScenarioComparison> scenarios;  // by name
-  CompareOutcome outcome = CompareOutcome::unknown;
+  Verdict outcome = Verdict::unknown;
 };
 
 // Appends it; a regression anywhere beats an unknown elsewhere.
 void add_scenario(ComparisonReport& report, ScenarioComparison scenario);
 
 // Pure. Runs are matched by the name of their scenario; one that only one side has is unknown.
-ComparisonReport compare_runs(const std::vector<StoredRun>& base,
-                              const std::vector<StoredRun>& candidate,
+ComparisonReport compare_runs(const Rows& base, const Rows& candidate,
                               const CompareSettings& settings);
 
 }  // namespace ernstfall

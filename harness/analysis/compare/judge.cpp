@@ -5,6 +5,7 @@
 #include <cmath>
 #include <limits>
 
+#include "harness/analysis/compare/rates.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -15,6 +16,11 @@ namespace {
 // rest. Within each part by Holm.
 constexpr double kMainShare = 0.9;
 constexpr double kLimitP = (1 - kShiftConfidence) / 2;
+
+struct MeasureValues : MeasureId {
+  MeasuredValues base;
+  MeasuredValues candidate;
+};
 
 double typical_width(const std::vector<Bounds>& values) {
   std::vector<double> widths;
@@ -30,19 +36,19 @@ bool enough_for_limits(std::size_t base, std::size_t candidate) {
 // The latest time at which the test stepped in, if no value ended without it.
 std::optional<double> common_test_limit(const MeasureValues& values) {
   std::optional<double> latest;
-  for (const std::vector<Bounds>* side : {&values.base, &values.candidate})
+  for (const std::vector<Bounds>* side : {&values.base.values, &values.candidate.values})
     for (const Bounds& value : *side) {
       if (!value.ended_by_test && std::isfinite(value.upper)) return std::nullopt;
       latest = std::max(latest, value.ended_by_test);
     }
-  return values.is_time() && !values.base.empty() ? latest : std::nullopt;
+  return values.is_time() && !values.base.values.empty() ? latest : std::nullopt;
 }
 
 // A value that the test limited has no upper end. If the test ended every one of these times, what
 // can still be compared is how long the cluster took afterwards.
 MeasureValues without_test_limits(MeasureValues values) {
   const std::optional<double> all = common_test_limit(values);
-  for (std::vector<Bounds>* side : {&values.base, &values.candidate})
+  for (std::vector<Bounds>* side : {&values.base.values, &values.candidate.values})
     for (Bounds& value : *side) {
       if (all) {
         const double limit = value.ended_by_test.value_or(*all);
@@ -57,10 +63,10 @@ MeasureValues without_test_limits(MeasureValues values) {
 // Fills in all but the outcome.
 Measure numbers_of(const MeasureValues& values, const CompareSettings& settings) {
   Measure measure{values};
-  measure.base = summary_of_values(values.base, values.base_missing);
-  measure.candidate = summary_of_values(values.candidate, values.candidate_missing);
-  measure.shift = shift_between(values.base, values.candidate, kShiftConfidence);
-  measure.delta = cliffs_delta(values.base, values.candidate);
+  measure.base = summary_of(values.base);
+  measure.candidate = summary_of(values.candidate);
+  measure.shift = shift_between(values.base.values, values.candidate.values, kShiftConfidence);
+  measure.delta = cliffs_delta(values.base.values, values.candidate.values);
   // If there were no answers during the fault, the outage already shows it.
   measure.decides = values.kind != MeasureKind::phase && values.kind != MeasureKind::latency;
   const double typical = measure.base.median ? measure.base.median->middle() : 0;
@@ -73,7 +79,7 @@ Measure numbers_of(const MeasureValues& values, const CompareSettings& settings)
     measure.rule_out = std::max({1.0, 3 * measure.tolerance, 0.3 * scale});
   }
   if (measure.base.n > 0 && measure.candidate.n > 0)
-    measure.p = rank_test_greater(values.base, values.candidate);
+    measure.p = rank_test_greater(values.base.values, values.candidate.values);
   return measure;
 }
 
@@ -100,15 +106,16 @@ void say_that_it_is_too_early(Measure& measure, double width) {
 
 // How many runs of each side would decide it, and the words for it.
 void say_what_is_missing(Measure& measure, const MeasureValues& values) {
-  measure.outcome = CompareOutcome::unknown;
+  measure.outcome = Verdict::unknown;
   if (measure.base.n == 0 && measure.candidate.n == 0) {
     measure.note = Msg::cmp_nowhere;
     return;
   }
   // The bounds of both sides eat into what can be seen.
-  const double width = (typical_width(values.base) + typical_width(values.candidate)) / 2;
-  const auto spread =
-      spread_of({pluck(values.base, &Bounds::middle), pluck(values.candidate, &Bounds::middle)});
+  const double width =
+      (typical_width(values.base.values) + typical_width(values.candidate.values)) / 2;
+  const auto spread = spread_of({pluck(values.base.values, &Bounds::middle),
+                                 pluck(values.candidate.values, &Bounds::middle)});
   if (!spread) return say_that_it_is_too_early(measure, width);
   if (measure.is_time() && width >= measure.rule_out) {
     measure.note = Text(Msg::cmp_too_wide, {DurationValue{width}, DurationValue{measure.rule_out}});
@@ -134,17 +141,17 @@ Text hidden_in(const MeasureValues& values) {
     return static_cast<std::size_t>(
         std::ranges::count_if(side, [](const Bounds& value) { return std::isinf(value.upper); }));
   };
-  const std::size_t never = open(values.candidate);
-  const std::size_t known = values.candidate.size();
-  const std::size_t before = open(values.base);
-  if (never * values.base.size() > before * known)
+  const std::size_t never = open(values.candidate.values);
+  const std::size_t known = values.candidate.values.size();
+  const std::size_t before = open(values.base.values);
+  if (never * values.base.values.size() > before * known)
     return {Msg::cmp_never_back,
             {plain_number(never), plain_number(known), plain_number(before),
-             plain_number(values.base.size())}};
-  if (values.candidate_missing > 0 && values.kind != MeasureKind::phase)
+             plain_number(values.base.values.size())}};
+  if (values.candidate.missing > 0 && values.kind != MeasureKind::phase)
     return {
         Msg::cmp_some_without,
-        {plain_number(values.candidate_missing), plain_number(known + values.candidate_missing)}};
+        {plain_number(values.candidate.missing), plain_number(known + values.candidate.missing)}};
   return {};
 }
 
@@ -152,7 +159,7 @@ void judge_measure(Measure& measure, const MeasureValues& values, double alpha) 
   measure.alpha = alpha;
   if (measure.shift && measure.p && *measure.p <= alpha &&
       measure.shift->estimate > measure.tolerance) {
-    measure.outcome = CompareOutcome::regression;
+    measure.outcome = Verdict::fail;
     measure.note =
         measure.shift->lower > measure.tolerance ? Msg::cmp_certainly_worse : Msg::cmp_worse;
     return;
@@ -161,21 +168,30 @@ void judge_measure(Measure& measure, const MeasureValues& values, double alpha) 
     return say_what_is_missing(measure, values);
   measure.note = hidden_in(values);
   if (!measure.note.empty()) return;
-  measure.outcome = CompareOutcome::no_regression;
+  measure.outcome = Verdict::pass;
   measure.better = measure.shift->upper < 0 && measure.shift->estimate < -measure.tolerance;
   if (measure.better) measure.note = Msg::cmp_better_note;
 }
 
-// Adjusts the family's p values and judges each.
-void judge_family(std::vector<Measure*>& family, const std::vector<const MeasureValues*>& values,
-                  double alpha) {
-  std::vector<double> p;
-  for (const Measure* measure : family) p.push_back(measure->p.value_or(1));
-  const std::vector<double> adjusted = holm(p);
+// Adjusts the p values of the measures at these places, and judges each.
+void judge_family(const std::vector<std::size_t>& family, std::vector<Measure>& measures,
+                  const std::vector<MeasureValues>& values, double alpha) {
+  const std::vector<double> adjusted =
+      holm(pluck(family, [&measures](std::size_t at) { return measures[at].p.value_or(1); }));
   for (std::size_t i = 0; i < family.size(); ++i) {
-    if (family[i]->p) family[i]->p = adjusted[i];
-    judge_measure(*family[i], *values[i], alpha);
+    Measure& measure = measures[family[i]];
+    if (measure.p) measure.p = adjusted[i];
+    judge_measure(measure, values[family[i]], alpha);
   }
+}
+
+std::vector<MeasureValues> values_of_both(const Rows& base, const Rows& candidate) {
+  Rows both = base;
+  both.insert(both.end(), candidate.begin(), candidate.end());
+  return pluck(measures_in(both), [&](const MeasureId& id) -> MeasureValues {
+    if (id.kind != MeasureKind::outage) return {id, {id, base}, {id, candidate}};
+    return {id, with_unseen_outages(base), with_unseen_outages(candidate)};
+  });
 }
 
 // A base that never lost anything makes one lost write a finding, whatever the numbers of runs.
@@ -192,7 +208,7 @@ bool judge_loss_by_example(Measure& measure) {
   if (measure.base.max->upper > measure.tolerance) return false;
   measure.p.reset();
   if (measure.candidate.max->lower > measure.tolerance) {
-    measure.outcome = CompareOutcome::regression;
+    measure.outcome = Verdict::fail;
     measure.note = Text(Msg::cmp_lost_up_to, {NumberValue{measure.candidate.max->lower, 0},
                                               plain_number(measure.base.n)});
   } else if (measure.candidate.max->upper > measure.tolerance) {
@@ -205,7 +221,7 @@ bool judge_loss_by_example(Measure& measure) {
     measure.repeats_least = fewest_runs();
     measure.note = Msg::cmp_not_enough;
   } else {
-    measure.outcome = CompareOutcome::no_regression;
+    measure.outcome = Verdict::pass;
     // After n runs without one, 1 - 0.05^(1/n) is the highest rate that would show none as often as
     // once in twenty.
     const double rate = 1 - std::pow(0.05, 1.0 / static_cast<double>(measure.candidate.n));
@@ -226,14 +242,13 @@ std::vector<std::string_view> invariant_checks() {
 
 }  // namespace
 
-std::vector<Measure> invariants_of(const std::vector<const StoredRun*>& base,
-                                   const std::vector<const StoredRun*>& candidate) {
+std::vector<Measure> invariants_of(const Rows& base, const Rows& candidate) {
   std::vector<Measure> found;
   for (const std::string_view name : invariant_checks()) {
-    const auto count = [name](const std::vector<const StoredRun*>& runs, SampleSummary& summary) {
+    const auto count = [name](const Rows& runs, SampleSummary& summary) {
       std::size_t broken = 0;
-      for (const StoredRun* run : runs)
-        for (const CheckResult& check : run->report.checks) {
+      for (const Row& run : runs)
+        for (const CheckResult& check : run->checks) {
           if (check.name != name || check.verdict == Verdict::unknown) continue;
           ++summary.n;
           if (check.verdict == Verdict::fail) ++broken;
@@ -247,24 +262,22 @@ std::vector<Measure> invariants_of(const std::vector<const StoredRun*>& base,
     measure.note = Text(Msg::cmp_broken_in, {plain_number(after), plain_number(measure.candidate.n),
                                              plain_number(before), plain_number(measure.base.n)});
     if (after > 0 && before == 0 && measure.base.n > 0)
-      measure.outcome = CompareOutcome::regression;
+      measure.outcome = Verdict::fail;
     else if (after == 0 && measure.candidate.n > 0)
-      measure.outcome = CompareOutcome::no_regression;
+      measure.outcome = Verdict::pass;
     found.push_back(std::move(measure));
   }
   return found;
 }
 
-std::vector<Measure> judge_measures(const std::vector<MeasureValues>& measured,
+std::vector<Measure> judge_measures(const Rows& base, const Rows& candidate,
                                     const CompareSettings& settings, double alpha) {
-  std::vector<MeasureValues> values;
-  std::ranges::transform(measured, std::back_inserter(values), without_test_limits);
-  std::vector<Measure> measures;
-  for (const MeasureValues& one : values) measures.push_back(numbers_of(one, settings));
-  std::vector<Measure*> main;
-  std::vector<Measure*> phases;
-  std::vector<const MeasureValues*> main_values;
-  std::vector<const MeasureValues*> phase_values;
+  const std::vector<MeasureValues> measured = values_of_both(base, candidate);
+  const std::vector<MeasureValues> values = pluck(measured, without_test_limits);
+  std::vector<Measure> measures =
+      pluck(values, [&settings](const MeasureValues& one) { return numbers_of(one, settings); });
+  std::vector<std::size_t> main;
+  std::vector<std::size_t> phases;
   for (std::size_t i = 0; i < measures.size(); ++i) {
     if (measures[i].kind == MeasureKind::loss && judge_loss_by_example(measures[i])) continue;
     const bool phase = measures[i].kind == MeasureKind::phase;
@@ -274,23 +287,23 @@ std::vector<Measure> judge_measures(const std::vector<MeasureValues>& measured,
                                                    : Msg::cmp_not_in_candidate;
       continue;
     }
-    (phase ? phases : main).push_back(&measures[i]);
-    (phase ? phase_values : main_values).push_back(&values[i]);
+    (phase ? phases : main).push_back(i);
   }
-  judge_family(main, main_values, alpha * kMainShare);
-  judge_family(phases, phase_values, alpha * (1 - kMainShare));
+  judge_family(main, measures, values, alpha * kMainShare);
+  judge_family(phases, measures, values, alpha * (1 - kMainShare));
   for (std::size_t i = 0; i < measures.size(); ++i) {
     Measure& measure = measures[i];
-    measure.base = summary_of_values(measured[i].base, measured[i].base_missing);
-    measure.candidate = summary_of_values(measured[i].candidate, measured[i].candidate_missing);
+    measure.base = summary_of(measured[i].base);
+    measure.candidate = summary_of(measured[i].candidate);
     measure.after_test = common_test_limit(measured[i]).has_value();
     if (measure.after_test) measure.note = clauses(measure.note, Msg::cmp_after_test);
     // Like latency, a loss of unknown size can only add a regression.
-    if (measure.kind == MeasureKind::loss && measure.outcome == CompareOutcome::unknown &&
+    if (measure.kind == MeasureKind::loss && measure.outcome == Verdict::unknown &&
         measure.base.max && measure.base.max->ended_by_test) {
       measure.decides = false;
       measure.note = Msg::cmp_loss_limited;
     }
+    if (measure.kind == MeasureKind::loss) weigh_write_rates(measure, base, candidate);
   }
   return measures;
 }

@@ -4,16 +4,14 @@
 
 #include <vector>
 
-#include "harness/analysis/archive/measures.h"
 #include "harness/analysis/compare/comparison.h"
 
 namespace ernstfall {
 
-// `alpha`: the chance of any false alarm among them.
-std::vector<Measure> judge_measures(const std::vector<MeasureValues>& values,
+// Takes runs that count. `alpha`: the chance of any false alarm among them.
+std::vector<Measure> judge_measures(const Rows& base, const Rows& candidate,
                                     const CompareSettings& settings, double alpha);
 // Includes runs that do not count: a broken invariant is a finding all the same.
-std::vector<Measure> invariants_of(const std::vector<const StoredRun*>& base,
-                                   const std::vector<const StoredRun*>& candidate);
+std::vector<Measure> invariants_of(const Rows& base, const Rows& candidate);
 
 }  // namespace ernstfall

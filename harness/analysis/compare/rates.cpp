@@ -14,9 +14,9 @@ struct WriteRates {
 };
 
 // Over the runs that wrote; both 0: none did.
-WriteRates write_rates_of(const std::vector<const RunReport*>& runs) {
+WriteRates write_rates_of(const Rows& runs) {
   WriteRates rates;
-  for (const RunReport* run : runs) {
+  for (const Row& run : runs) {
     const double rate = run->rpo.rate_hz;
     if (rate <= 0) continue;
     rates.least = rates.least > 0 ? std::min(rates.least, rate) : rate;
@@ -33,40 +33,32 @@ double most_at(double lost, double ratio) {
   return lost > 0 ? (lost + 1) * ratio : 0;
 }
 
-// Values are those of the reports that have one, in their order.
-void add_unseen(std::vector<Bounds>& values, const std::vector<const RunReport*>& runs) {
-  auto value = values.begin();
-  for (const RunReport* run : runs) {
-    const RtoResult& rto = run->rto;
-    if (!rto.lower_ms || (!rto.upper_ms && !rto.outage_observed)) continue;
-    if (value == values.end()) return;
-    if (!rto.outage_observed) value->upper = std::max(value->upper, rto.probe_period_ms);
-    ++value;
-  }
-}
-
 }  // namespace
 
-void add_unseen_outages(MeasureValues& outage, const std::vector<const RunReport*>& base,
-                        const std::vector<const RunReport*>& candidate) {
-  add_unseen(outage.base, base);
-  add_unseen(outage.candidate, candidate);
+MeasuredValues with_unseen_outages(const Rows& runs) {
+  MeasuredValues outages;
+  for (const Row& run : runs) {
+    auto outage = bounds_of(run->outage);
+    if (outage && !run->outage.observed)
+      outage->upper = std::max(outage->upper, run->probe_period_ms);
+    outages.add(outage);
+  }
+  return outages;
 }
 
-void weigh_write_rates(Measure& loss, const std::vector<const RunReport*>& base,
-                       const std::vector<const RunReport*>& candidate) {
+void weigh_write_rates(Measure& loss, const Rows& base, const Rows& candidate) {
   const WriteRates before = write_rates_of(base);
   const WriteRates after = write_rates_of(candidate);
   if (before.least <= 0 || after.least <= 0 || !loss.base.max || !loss.candidate.max) return;
   bool may_differ = false;
-  if (loss.outcome == CompareOutcome::regression && after.most > before.least)
+  if (loss.outcome == Verdict::fail && after.most > before.least)
     may_differ = fewest_at(loss.candidate.max->lower, before.least / after.most) <
                  loss.base.max->upper + loss.tolerance + 1;
-  if (loss.outcome == CompareOutcome::no_regression && after.least < before.most)
+  if (loss.outcome == Verdict::pass && after.least < before.most)
     may_differ = most_at(loss.candidate.max->upper, before.most / after.least) >
                  loss.base.max->upper + loss.rule_out;
   if (!may_differ) return;
-  loss.outcome = CompareOutcome::unknown;
+  loss.outcome = Verdict::unknown;
   loss.better = false;
   loss.note = {Msg::cmp_write_rates, {short_number(before.least), short_number(after.most)}};
 }

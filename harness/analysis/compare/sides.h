@@ -12,14 +12,12 @@
 namespace ernstfall {
 
 struct ComparedSide {
-  std::vector<StoredRun> runs;
-  std::vector<ComparedThreshold> thresholds;
+  Rows runs;
+  std::vector<ComparedThreshold> thresholds = {};
 };
 
-// Errc::usage, with both paths: a run or search appears twice, itself or as a copy.
-Status check_each_once(const ComparedSide& side);
-// Checks each side as above. Also Errc::usage, with both paths, if the same run or threshold search
-// is on both sides, by any path (a link, a bind mount) or as a copy.
+// Errc::usage, with both paths: a run or threshold search is there twice, on one side or on both, by
+// any path (a link, a bind mount) or as a copy.
 Status check_sides_differ(const ComparedSide& base, const ComparedSide& candidate);
 
 }  // namespace ernstfall

@@ -3,7 +3,7 @@
 
 #include <cmath>
 #include <limits>
-#include <set>
+#include <map>
 
 #include "harness/foundation/lang/messages.h"
 
@@ -68,8 +68,8 @@ Text why_unproven(Msg who, const SuiteReport& report) {
 }
 
 // The outcome of two proven sides; writes the shift.
-CompareOutcome judge(const Limits& base, const Limits& candidate, const CompareSettings& settings,
-                     ThresholdShift& shift) {
+Verdict judge(const Limits& base, const Limits& candidate, const CompareSettings& settings,
+              ThresholdShift& shift) {
   const double least = base.held - candidate.failed;
   const double most = base.failed - candidate.held;
   const double known = std::isfinite(base.held) && base.held != 0 ? base.held : base.failed;
@@ -79,23 +79,23 @@ CompareOutcome judge(const Limits& base, const Limits& candidate, const CompareS
   shift.better = std::isfinite(most) && most < 0;
   if (std::isfinite(least) && least >= 0 && least >= settings.tolerance.percent * unit) {
     shift.note = Msg::threshold_note_breaks;
-    return CompareOutcome::regression;
+    return Verdict::fail;
   }
   if (std::isinf(candidate.held)) {
     shift.note = Msg::threshold_note_both;
-    return CompareOutcome::unknown;
+    return Verdict::unknown;
   }
   // If the base never broke, its limit is unknown; the candidate only has to hold as far.
   if (std::isinf(base.failed) && candidate.held >= base.held) {
     shift.note = Msg::threshold_note_as_far;
-    return CompareOutcome::no_regression;
+    return Verdict::pass;
   }
   if (std::isfinite(most) && most <= settings.ruled_out().percent * unit) {
     if (shift.better) shift.note = Msg::threshold_note_better;
-    return CompareOutcome::no_regression;
+    return Verdict::pass;
   }
   shift.note = std::isfinite(most) ? Msg::threshold_note_coarse : Msg::threshold_note_less_far;
-  return CompareOutcome::unknown;
+  return Verdict::unknown;
 }
 
 std::vector<const Environment*> pointers(const std::vector<Environment>& environments) {
@@ -131,33 +131,18 @@ ScenarioComparison compare_two(const ComparedThreshold& base, const ComparedThre
   for (const Text& why : {why_unproven(Msg::cmp_base, base.report),
                           why_unproven(Msg::cmp_candidate, candidate.report)}) {
     if (why.empty()) continue;
-    result.outcome = CompareOutcome::unknown;
+    result.outcome = Verdict::unknown;
     result.reasons.push_back(why);
   }
-  if (result.outcome != CompareOutcome::no_regression && !shift.note.empty())
+  if (result.outcome != Verdict::pass && !shift.note.empty())
     result.reasons.push_back(labelled(shift.vary, shift.note));
   if (other && !settings.accept_scenario_changes) {
-    result.outcome = CompareOutcome::unknown;
+    result.outcome = Verdict::unknown;
     result.reasons.insert(result.reasons.begin(), Msg::threshold_other);
   }
-  if (result.outcome == CompareOutcome::unknown) shift.better = false;
+  if (result.outcome == Verdict::unknown) shift.better = false;
   result.threshold = std::move(shift);
   return result;
-}
-
-const ComparedThreshold* find(const std::vector<ComparedThreshold>& side,
-                              const std::string& scenario) {
-  for (const ComparedThreshold& one : side)
-    if (one.report.scenario == scenario) return &one;
-  return nullptr;
-}
-
-Status each_once(const std::vector<ComparedThreshold>& side, std::string_view who) {
-  std::set<std::string> names;
-  for (const ComparedThreshold& one : side)
-    if (!names.insert(one.report.scenario).second)
-      return fail(Errc::usage, "the {} has two searches of {}: give one", who, one.report.scenario);
-  return {};
 }
 
 ScenarioComparison one_sided(const ComparedThreshold& one, bool base) {
@@ -181,13 +166,11 @@ Result<ComparedThreshold> read_threshold(const fs::path& folder, const Catalogue
   ERNSTFALL_TRY(compared.report, load_suite(folder, catalogue));
   ERNSTFALL_TRY(const Environment files, read_environment(folder));
   for (const SuiteRunResult& run : compared.report.runs) {
-    if (run.run_id.empty() || !run.verdict) continue;
+    if (!run.row) continue;
     // Each run's scenario has another level; the suite's own stands for all.
     Environment environment = files;
-    if (auto around = read_environment(folder / run.run_id))
-      for (auto& [key, value] : *around)
-        if (!key.starts_with("scenario: ")) environment[key] = std::move(value);
-    add_versions(environment, run.versions);
+    for (const auto& [key, value] : run.row->made_with->environment)
+      if (!key.starts_with("scenario: ")) environment[key] = value;
     compared.environments.push_back(std::move(environment));
   }
   if (compared.environments.empty()) compared.environments.push_back(files);
@@ -197,14 +180,16 @@ Result<ComparedThreshold> read_threshold(const fs::path& folder, const Catalogue
 Status compare_thresholds(const std::vector<ComparedThreshold>& base,
                           const std::vector<ComparedThreshold>& candidate,
                           ComparisonReport& report) {
-  ERNSTFALL_CHECK(each_once(base, "base"));
-  ERNSTFALL_CHECK(each_once(candidate, "candidate"));
-  std::set<std::string> names;
-  for (const auto* side : {&base, &candidate})
-    for (const ComparedThreshold& one : *side) names.insert(one.report.scenario);
-  for (const std::string& name : names) {
-    const ComparedThreshold* before = find(base, name);
-    const ComparedThreshold* after = find(candidate, name);
+  std::map<std::string, std::pair<const ComparedThreshold*, const ComparedThreshold*>> by_name;
+  for (const bool is_base : {true, false})
+    for (const ComparedThreshold& one : is_base ? base : candidate) {
+      auto& sides = by_name[one.report.scenario];
+      if (std::exchange(is_base ? sides.first : sides.second, &one) != nullptr)
+        return fail(Errc::usage, "the {} has two searches of {}: give one",
+                    is_base ? "base" : "candidate", one.report.scenario);
+    }
+  for (const auto& [name, sides] : by_name) {
+    const auto [before, after] = sides;
     const bool both = before != nullptr && after != nullptr;
     add_scenario(report, both ? compare_two(*before, *after, report.settings)
                               : one_sided(before != nullptr ? *before : *after, before != nullptr));

@@ -33,7 +33,7 @@ std::vector<std::string> newest_folders(const std::vector<const RunSummary*>& ru
 std::vector<std::string> runs_before_upgrade(const Scenario& scenario,
                                              const std::vector<RunSummary>& past,
                                              const Versions& versions) {
-  std::vector<std::string> folders = newest_folders(Proofs(past, versions).of(scenario), versions);
+  std::vector<std::string> folders = newest_folders(proofs_of(scenario, past, versions), versions);
   if (!folders.empty()) return folders;
   std::vector<const RunSummary*> namesakes;
   for (const RunSummary& run : past)
@@ -76,48 +76,21 @@ GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<Run
     plan.scenarios.push_back({scenario.name,
                               plan.upgraded() ? runs_before_upgrade(scenario, alike, versions)
                                               : std::vector<std::string>(),
-                              newest_folders(Proofs(alike, today).of(scenario), today)});
+                              newest_folders(proofs_of(scenario, alike, today), today)});
   return plan;
 }
 
-std::string_view gate_outcome_name(GateOutcome outcome) {
-  switch (outcome) {
-    case GateOutcome::open:
-      return "open";
-    case GateOutcome::shut:
-      return "shut";
-    case GateOutcome::unknown:
-      break;
-  }
-  return "unknown";
-}
-
-ExitCode exit_code_for(GateOutcome outcome) {
-  return outcome == GateOutcome::open   ? ExitCode::pass
-         : outcome == GateOutcome::shut ? ExitCode::violated
-                                        : ExitCode::inconclusive;
-}
-
 void judge_gate(GateReport& gate) {
-  if (!gate.may_be_touched()) {
-    const bool has_finding = gate.check.verdict() == LintOutcome::State::found;
-    gate.outcome = has_finding ? GateOutcome::shut : GateOutcome::unknown;
-    return;
-  }
-  if (gate.is_held_by_trial()) {
-    gate.outcome =
-        gate.trial.value().verdict == Verdict::fail ? GateOutcome::shut : GateOutcome::unknown;
-    return;
-  }
-  if (gate.comparison) {
-    gate.outcome = gate.comparison->outcome == CompareOutcome::regression ? GateOutcome::shut
-                   : gate.comparison->outcome == CompareOutcome::no_regression
-                       ? GateOutcome::open
-                       : GateOutcome::unknown;
-    return;
-  }
   const bool enough = !gate.plan.scenarios.empty() && !gate.plan.next_missing(gate.repeats);
-  gate.outcome = !gate.plan.upgraded() && enough ? GateOutcome::open : GateOutcome::unknown;
+  if (!gate.may_be_touched())
+    gate.outcome =
+        gate.check.verdict() == LintOutcome::State::found ? Verdict::fail : Verdict::unknown;
+  else if (gate.trial && gate.is_held_by_trial())
+    gate.outcome = gate.trial->verdict;
+  else if (gate.comparison)
+    gate.outcome = gate.comparison->outcome;
+  else
+    gate.outcome = !gate.plan.upgraded() && enough ? Verdict::pass : Verdict::unknown;
 }
 
 }  // namespace ernstfall

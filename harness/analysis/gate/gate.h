@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "harness/analysis/archive/proof.h"
 #include "harness/analysis/check/lint.h"
 #include "harness/analysis/compare/comparison.h"
 #include "harness/analysis/night/choice.h"
+#include "harness/analysis/table/select.h"
 
 namespace ernstfall {
 
@@ -40,10 +40,12 @@ struct GatePlan {
 GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<RunSummary>& past,
                    const Versions& today, const std::string& primary = {});
 
-// shut: not now, or worse than before. unknown is never taken for open.
-enum class GateOutcome { open, shut, unknown };
-std::string_view gate_outcome_name(GateOutcome outcome);
-ExitCode exit_code_for(GateOutcome outcome);
+// It is shut if now is not the time, or if the cluster is worse than before.
+inline constexpr std::array<Named<Verdict>, 3> kGateVerdicts{{
+    {Verdict::pass, "open", Msg::gate_open},
+    {Verdict::fail, "shut", Msg::gate_shut},
+    {Verdict::unknown, "unknown", Msg::cmp_unknown},
+}};
 
 struct GateReport {
   std::string cluster;
@@ -52,7 +54,7 @@ struct GateReport {
   std::optional<TrialResult> trial;  // none: no new version was named
   GatePlan plan;
   std::optional<ComparisonReport> comparison;  // none: nothing was upgraded, or nothing was run
-  GateOutcome outcome = GateOutcome::unknown;
+  Verdict outcome = Verdict::unknown;
 
   bool may_be_touched() const { return check.verdict() == LintOutcome::State::passed; }
   bool is_held_by_trial() const { return trial && trial->verdict != Verdict::pass; }

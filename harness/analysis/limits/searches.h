@@ -1,8 +1,8 @@
 // searches: the limits that threshold searches have found.
 #pragma once
 
-#include "harness/analysis/archive/results.h"
 #include "harness/analysis/limits/limits.h"
+#include "harness/analysis/table/past_threshold.h"
 #include "harness/input/scenario/scenario.h"
 
 namespace ernstfall {

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "harness/analysis/compare/comparison.h"
+#include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
 namespace {
@@ -45,11 +46,12 @@ bool has_waited_longer(const RunSummary& run, const RunSummary& before) {
 }
 
 // It stays news for as long as the run is violated. Once that is allowed or accepted, it is told once.
-std::string last_survived_utc(const RunSummary& run, const std::vector<RunSummary>& past) {
+std::string last_survived_utc(const RunSummary& run,
+                              const std::vector<const RunSummary*>& newest_first) {
   if (run.survived != false) return {};
   const bool is_violated = outcome_of_run(run) == NightOutcome::violated;
-  for (auto old = past.rbegin(); old != past.rend(); ++old) {
-    if (old->scenario != run.scenario || !old->survived) continue;
+  for (const RunSummary* old : newest_first) {
+    if (!old->survived) continue;
     if (*old->survived)
       return is_violated || (run.counts && has_waited_longer(run, *old)) ? old->started_utc : "";
     if (!is_violated) break;
@@ -72,23 +74,18 @@ bool could_not_even_rehearse(const NightReport& night) {
 
 }  // namespace
 
-std::string_view night_outcome_name(NightOutcome outcome) {
-  return named(kNightOutcomes, outcome).name;
-}
-
-NightRun night_run(RunSummary run, std::vector<RunSummary> past) {
-  std::erase_if(past, [primary = primary_of_run(run)](const RunSummary& old) {
-    return !had_primary(old, primary);
+NightRun night_run(RunSummary run, const std::vector<RunSummary>& past) {
+  const auto earlier = newest(past, past.size(), [&run](const RunSummary& old) {
+    return old.scenario == run.scenario && had_primary(old, run.settings->primary);
   });
+  const auto proofs = where(earlier, &RunSummary::counts);
   NightRun result;
-  const RunSummary* before = newest_proof(past, run.scenario);
-  result.news = news_of(run, before);
-  if (before != nullptr) result.outage_before = before->outage;
-  result.last_survived_utc = last_survived_utc(run, past);
+  result.news = news_of(run, proofs.empty() ? nullptr : proofs.front());
+  if (!proofs.empty()) result.outage_before = proofs.front()->outage;
+  result.last_survived_utc = last_survived_utc(run, earlier);
   if (run.counts) result.since_utc = run.started_utc;
-  for (auto old = past.rbegin(); old != past.rend() && run.counts; ++old) {
-    if (old->scenario != run.scenario || !old->counts) continue;
-    if (!came_out_alike(*old, run)) break;
+  for (const RunSummary* old : proofs) {
+    if (!run.counts || !came_out_alike(*old, run)) break;
     result.since_utc = old->started_utc;
   }
   result.run = std::move(run);
@@ -96,7 +93,7 @@ NightRun night_run(RunSummary run, std::vector<RunSummary> past) {
 }
 
 std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
-                                         const std::vector<RunSummary>& past) {
+                                         std::span<const RunSummary> past) {
   const auto known = std::find_if(past.rbegin(), past.rend(), [](const RunSummary& run) {
     return !run.settings->values.empty();
   });
@@ -160,7 +157,7 @@ std::vector<std::string> slower_scenarios(const NightReport& night) {
   for (const NightRun& run : night.runs)
     if (!run.longer_since_utc.empty()) names.insert(run.run.scenario);
   for (const NightDoubt& doubt : night.doubts)
-    if (doubt.answer == compare_outcome_name(CompareOutcome::regression))
+    if (doubt.answer == named(kComparisonVerdicts, Verdict::fail).name)
       names.insert(doubt.scenario);
   return {names.begin(), names.end()};
 }
@@ -184,10 +181,10 @@ std::vector<std::string> bad_news(const NightReport& night) {
     news.push_back(scenario + " not-survived");
   for (const NightRun& run : night.runs)
     if (const NightOutcome outcome = outcome_of_run(run.run); outcome != NightOutcome::good)
-      news.push_back(run.run.scenario + " " + std::string(night_outcome_name(outcome)));
+      news.push_back(run.run.scenario + " " + std::string(name_of(outcome)));
   if (was_unfit_for_tests(night) || night.ended_by == NotRun::left_dirty ||
       night.ended_by == NotRun::not_begun)
-    news.emplace_back(not_run_name(*night.ended_by));
+    news.emplace_back(name_of(*night.ended_by));
   if (standby_failed(night)) news.push_back(std::string(kNightRehearsal) + " no-standby");
   if (could_not_even_rehearse(night))
     news.push_back(std::string(kNightRehearsal) + " not-possible");

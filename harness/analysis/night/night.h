@@ -10,11 +10,12 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
-#include "harness/analysis/archive/results.h"
 #include "harness/analysis/night/plan.h"
+#include "harness/analysis/table/select.h"
 #include "harness/foundation/core/exit_code.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/named.h"
@@ -35,17 +36,15 @@ inline constexpr std::array<Named<NightOutcome>, 7> kNightOutcomes{{
     {NightOutcome::violated, "violated", Msg::verdict_violated},
     {NightOutcome::dirty, "dirty", Msg::verdict_dirty},
 }};
-std::string_view night_outcome_name(NightOutcome outcome);
+inline NameTable<NightOutcome> enum_names(NightOutcome /*outcome*/) {
+  return kNightOutcomes;
+}
 
 // How a run compares with its scenario's last run that counts.
 enum class NightNews { first, same, broke, repaired, unclear };
-inline constexpr std::array<Named<NightNews>, 5> kNightNews{{
-    {NightNews::first, "first"},
-    {NightNews::same, "same"},
-    {NightNews::broke, "broke"},
-    {NightNews::repaired, "repaired"},
-    {NightNews::unclear, "unclear"},
-}};
+constexpr auto enum_names(NightNews /*news*/) {
+  return std::array{"first", "same", "broke", "repaired", "unclear"};
+}
 
 struct NightRun {
   RunSummary run;
@@ -124,11 +123,13 @@ struct NightReport {
 };
 
 inline constexpr const char* kNightFile = "night.json";
+void json_fields(JsonFields& fields, NightReport& night);
+NightReport night_from(const Json& json, const std::filesystem::path& night_folder);
 
 // `past`: the runs before this one, the oldest first.
-NightRun night_run(RunSummary run, std::vector<RunSummary> past);
+NightRun night_run(RunSummary run, const std::vector<RunSummary>& past);
 std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
-                                         const std::vector<RunSummary>& past);
+                                         std::span<const RunSummary> past);
 // Whether a night that begins now may run more than the rehearsal.
 bool faults_are_due(NightsConfig::Faults allowed, const std::vector<NightReport>& nights,
                     const std::string& now_utc);

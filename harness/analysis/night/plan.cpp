@@ -5,15 +5,15 @@
 #include <array>
 #include <cmath>
 
-#include "harness/analysis/archive/proof.h"
+#include "harness/analysis/table/select.h"
 #include "harness/execution/suite/shortest_run.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
-#include "harness/foundation/lang/named.h"
 
 namespace ernstfall {
 namespace {
 
-constexpr int kRunsToLearnFrom = 5;
+constexpr std::size_t kRunsToLearnFrom = 5;
 // For a scenario that never ran: reading the nodes, settling and reading back come on top of what
 // its file says, and a resync may take minutes.
 constexpr Nanos kAroundRun = std::chrono::minutes(3);
@@ -34,34 +34,25 @@ int nights_at(Nanos all, const std::optional<Nanos>& budget) {
       std::ceil(static_cast<double>(all.count()) / static_cast<double>(budget->count())));
 }
 
-constexpr std::array<Named<NotRun>, 13> kNotRun{{
-    {NotRun::over_budget, "over-budget", Msg::ni_why_over_budget},
-    {NotRun::never_fits, "never-fits", Msg::ni_why_never_fits},
-    {NotRun::not_due, "not-due", Msg::ni_why_not_due},
-    {NotRun::no_standby, "no-standby", Msg::ni_why_no_standby},
-    {NotRun::window, "window", Msg::ni_why_window},
-    {NotRun::stopped, "stopped", Msg::ni_why_stopped},
-    {NotRun::busy, "busy", Msg::ni_why_busy},
-    {NotRun::unwell, "unwell", Msg::ni_why_unwell},
-    {NotRun::postponed, "postponed", Msg::ni_why_postponed},
-    {NotRun::unreachable, "unreachable", Msg::ni_why_unreachable},
-    {NotRun::left_dirty, "left-dirty", Msg::ni_why_left_dirty},
-    {NotRun::not_possible, "not-possible", Msg::ni_why_not_possible},
-    {NotRun::not_begun, "not-begun", Msg::ni_why_not_begun},
-}};
-
 }  // namespace
 
-std::string_view not_run_name(NotRun reason) {
-  return named(kNotRun, reason).name;
-}
-
-Text not_run_text(NotRun reason) {
-  return named(kNotRun, reason).words;
-}
-
-std::optional<NotRun> not_run_named(std::string_view name) {
-  return value_named(kNotRun, name);
+NameTable<NotRun> enum_names(NotRun /*reason*/) {
+  static constexpr std::array<Named<NotRun>, 13> kNotRun{{
+      {NotRun::over_budget, "over-budget", Msg::ni_why_over_budget},
+      {NotRun::never_fits, "never-fits", Msg::ni_why_never_fits},
+      {NotRun::not_due, "not-due", Msg::ni_why_not_due},
+      {NotRun::no_standby, "no-standby", Msg::ni_why_no_standby},
+      {NotRun::window, "window", Msg::ni_why_window},
+      {NotRun::stopped, "stopped", Msg::ni_why_stopped},
+      {NotRun::busy, "busy", Msg::ni_why_busy},
+      {NotRun::unwell, "unwell", Msg::ni_why_unwell},
+      {NotRun::postponed, "postponed", Msg::ni_why_postponed},
+      {NotRun::unreachable, "unreachable", Msg::ni_why_unreachable},
+      {NotRun::left_dirty, "left-dirty", Msg::ni_why_left_dirty},
+      {NotRun::not_possible, "not-possible", Msg::ni_why_not_possible},
+      {NotRun::not_begun, "not-begun", Msg::ni_why_not_begun},
+  }};
+  return kNotRun;
 }
 
 NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past) {
@@ -70,13 +61,12 @@ NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past)
   turn.cost = {shortest_run(scenario) + kAroundRun,
                scenario.expect.rto_max.value_or(holds_of(scenario))};
   if (turn.rehearses()) turn.cost.outage = {};
-  int learned = 0;
-  for (auto run = past.rbegin(); run != past.rend() && learned < kRunsToLearnFrom; ++run) {
-    if (!run->counts || run->scenario != scenario.name) continue;
-    if (learned++ == 0) {
-      turn.cost = {};
-      turn.measured = true;
-    }
+  const auto latest = newest(past, kRunsToLearnFrom, [&scenario](const RunSummary& run) {
+    return run.counts && run.scenario == scenario.name;
+  });
+  turn.measured = !latest.empty();
+  if (turn.measured) turn.cost = {};
+  for (const RunSummary* run : latest) {
     // The longest, so that a night ends in time.
     turn.cost.time = std::max(turn.cost.time, nanos_of_ms(run->duration_s * 1000));
     turn.cost.outage = std::max(turn.cost.outage, nanos_of_ms(run->cost_ms().value_or(0)));
@@ -88,7 +78,6 @@ std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
                                    const std::vector<RunSummary>& past, const NightBudget& budget,
                                    const NightChoice& choice) {
   const Versions today = newest_versions(past);
-  const Proofs proofs(past, today);
   std::vector<NightTurn> turns;
   for (const Scenario& scenario : scenarios)
     if ((is_night_rehearsal(scenario) && !scenario.threshold) ||
@@ -96,7 +85,7 @@ std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
       turns.push_back(turn_of(scenario, past));
   // All runs inform the cost, but only those with today's scenario and versions are proof.
   for (NightTurn& turn : turns)
-    if (const auto proven = proofs.of(*turn.scenario); !proven.empty())
+    if (const auto proven = proofs_of(*turn.scenario, past, today); !proven.empty())
       turn.last_proof = proven.back()->started_utc;
   // Rehearsals come first, then what was never proven, then the oldest proof.
   std::ranges::stable_sort(turns, [](const NightTurn& a, const NightTurn& b) {

@@ -13,11 +13,12 @@
 #include <string>
 #include <vector>
 
-#include "harness/analysis/archive/results.h"
 #include "harness/analysis/night/choice.h"
+#include "harness/analysis/table/summary.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/execution/suite/price.h"
 #include "harness/foundation/core/clock.h"
+#include "harness/foundation/lang/named.h"
 #include "harness/input/scenario/scenario.h"
 
 namespace ernstfall {
@@ -55,15 +56,13 @@ enum class NotRun {
   not_possible,  // not on this cluster
   not_begun      // Ernstfall itself failed
 };
-std::string_view not_run_name(NotRun reason);
-Text not_run_text(NotRun reason);
-std::optional<NotRun> not_run_named(std::string_view name);
+NameTable<NotRun> enum_names(NotRun reason);
 
 struct NightTurn {
   const Scenario* scenario = nullptr;
   NightCost cost;
   bool measured = false;   // from its runs
-  std::string last_proof;  // when, as it is today (proof.h); empty: never
+  std::string last_proof;  // when, as it is today (select.h); empty: never
 
   bool rehearses() const { return is_night_rehearsal(*scenario); }
 };

@@ -23,13 +23,9 @@ std::vector<std::string> known_before(const std::string& name, const NightReport
   return known;
 }
 
-bool is_among(const std::vector<std::string>& all, const std::string& one) {
-  return std::find(all.begin(), all.end(), one) != all.end();
-}
-
 // News of a scenario that did not run in this night still holds.
 bool still_holds(const std::string& news, const NightReport& night) {
-  if (is_among(bad_news(night), news)) return true;
+  if (contains(bad_news(night), news)) return true;
   // So does a shortage, until that resource is seen to have room.
   if (news.starts_with(kShortageNews))
     return !contains(night.with_room, &NightShortage::news, news);
@@ -64,9 +60,7 @@ std::optional<NightEvent> event_of(const NightReport& night) {
 
 bool is_told(const NotifyConfig& who, const std::string& name, const NightReport& night,
              const NightReport* before) {
-  const auto wants = [&who](NightEvent event) {
-    return std::find(who.on.begin(), who.on.end(), event) != who.on.end();
-  };
+  const auto wants = [&who](NightEvent event) { return contains(who.on, event); };
   const auto event = event_of(night);
   if (!event) return false;
   const bool changed = before != nullptr && bad_news(*before) != bad_news(night);
@@ -77,7 +71,7 @@ bool is_told(const NotifyConfig& who, const std::string& name, const NightReport
   const std::vector<std::string> known = known_before(name, night, before);
   const std::vector<std::string> news = bad_news(night);
   return std::ranges::any_of(news,
-                             [&known](const std::string& one) { return !is_among(known, one); });
+                             [&known](const std::string& one) { return !contains(known, one); });
 }
 
 std::vector<std::string> known_after(const std::string& name, const NightReport& night,
@@ -86,8 +80,7 @@ std::vector<std::string> known_after(const std::string& name, const NightReport&
   for (const std::string& news : known_before(name, night, before))
     if (still_holds(news, night)) known.push_back(news);
   if (told)
-    for (const std::string& news : bad_news(night))
-      if (!is_among(known, news)) known.push_back(news);
+    for (const std::string& news : bad_news(night)) add_once(known, news);
   return known;
 }
 

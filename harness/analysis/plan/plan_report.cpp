@@ -6,7 +6,6 @@
 
 #include "harness/analysis/assess/everyday.h"
 #include "harness/analysis/compare/statistics.h"
-#include "harness/analysis/run/recovery/predict.h"
 #include "harness/foundation/core/lists.h"
 #include "probes/catalog.h"
 #include "probes/probe.h"
@@ -75,7 +74,7 @@ std::vector<double> uploads_before_step_ms(std::vector<FaultFigures> compared,
                                            std::vector<FaultFigures> all) {
   if (compared.empty()) return {};
   const auto step_of = [](const FaultFigures& one) {
-    return std::filesystem::path(one.run.folder).parent_path();
+    return std::filesystem::path(one.run->folder).parent_path();
   };
   const auto is_older = [&, last = step_of(all.back())](const FaultFigures& one) {
     return step_of(one) != last;
@@ -86,12 +85,13 @@ std::vector<double> uploads_before_step_ms(std::vector<FaultFigures> compared,
 }
 
 // For each scenario its harmful run, else its newest that counts, else its newest.
-std::vector<FaultFigures> one_for_each_scenario(const std::vector<AssessedRun>& runs) {
+std::vector<FaultFigures> one_for_each_scenario(const Rows& runs) {
   std::vector<FaultFigures> all;
-  for (const AssessedRun& run : runs) {
+  for (const Row& run : runs) {
     FaultFigures figures = figures_of(run);
-    const auto known = std::ranges::find_if(
-        all, [&](const FaultFigures& other) { return other.run.scenario == figures.run.scenario; });
+    const auto known = std::ranges::find_if(all, [&](const FaultFigures& other) {
+      return other.run->scenario == figures.run->scenario;
+    });
     if (known == all.end())
       all.push_back(std::move(figures));
     else if (!known->is_harmful && (figures.is_harmful || figures.counts || !known->counts))
@@ -105,10 +105,10 @@ FaultChange change_between(const FaultFigures* before, const FaultFigures& after
   if (before != nullptr) change.before = *before;
   if (before == nullptr || !before->counts || !after.counts) return change;
   if (!after.is_pair) {
-    change.outage =
-        outage_change({before->outage, before->scatter_ms}, {after.outage, after.scatter_ms});
+    change.outage = outage_change({before->outage, before->run->scatter_ms},
+                                  {after.outage, after.run->scatter_ms});
     if (change.outage != change_of(before->outage, after.outage, kSameOutageWithinMs))
-      change.within_scatter_ms = std::max(before->scatter_ms, after.scatter_ms);
+      change.within_scatter_ms = std::max(before->run->scatter_ms, after.run->scatter_ms);
     change.later_outages =
         change_of(before->later_outages, after.later_outages, kSameOutageWithinMs);
   }
@@ -148,33 +148,29 @@ StepState state_of(const PlanStep& planned) {
 
 }  // namespace
 
-FaultFigures figures_of(const AssessedRun& run) {
-  const RunReport& report = run.run.report;
+FaultFigures figures_of(const Row& run) {
   FaultFigures figures;
-  figures.run = {run.run.folder, report.run_id, report.scenario, run.run.has_page};
-  figures.title = report.title;
-  figures.sibling = run.scenario.compare_with;
-  figures.counts = !left_out_of_assessment(run.run);
-  figures.is_harmful = report.cluster_class == ClusterClass::unsafe ||
-                       report.verdict == RunVerdict::dirty || has_disturbed(run);
-  figures.is_pair = run.scenario.faults.size() > 1;
-  figures.outage = report.rto.outage();
-  figures.scatter_ms = timer_scatter_ms(report);
+  figures.run = run;
+  figures.counts = !left_out(run, CountedFor::assessment);
+  figures.is_harmful = run->cluster_class == ClusterClass::unsafe ||
+                       run->verdict == RunVerdict::dirty || has_disturbed(*run);
+  figures.is_pair = run->made_with->scenario.faults.size() > 1;
+  figures.outage = run->outage;
   // An everyday event may be many steps, and what counts is the step that cost uploads most.
-  if (everyday_kind(run)) {
-    for (const Impact& step : report.impacts)
+  if (everyday_kind(*run)) {
+    for (const StepCost& step : run->impacts)
       if (likely_ms(step.uploads) > likely_ms(figures.outage)) figures.outage = step.uploads;
     figures.outage.ended_by_test_ms.reset();
   } else {
-    figures.later_outages = report.later_outages();
+    figures.later_outages = run->later_outages;
   }
-  figures.lost = report.rpo.unusable();
+  figures.lost = run->rpo.unusable();
   if (figures.lost > 0)
-    figures.loss_window_ms = 1000 * report.rpo.seconds.value_or(0);
-  else if (report.rpo.acknowledged > 0 && report.rpo.unaudited + report.rpo.stuck == 0)
+    figures.loss_window_ms = 1000 * run->rpo.seconds.value_or(0);
+  else if (run->rpo.acknowledged > 0 && run->rpo.not_read_back() == 0)
     figures.loss_window_ms = 0;
-  if (report.rto.redundancy_ms) figures.one_copy = time_value(*report.rto.redundancy_ms);
-  const ProbeLatency* upload = find_by(report.latencies, &ProbeLatency::probe, kWebdavWrite.name);
+  if (run->redundancy_ms) figures.one_copy = time_value(*run->redundancy_ms);
+  const ProbeLatency* upload = find_by(run->latencies, &ProbeLatency::probe, kWebdavWrite.name);
   if (upload != nullptr && upload->before.p50) figures.upload_ms = upload->before.p50->ms;
   return figures;
 }
@@ -187,35 +183,22 @@ Change outage_change(const ScatteredOutage& before, const ScatteredOutage& after
                    std::max({kSameOutageWithinMs, before.scatter_ms, after.scatter_ms}));
 }
 
-std::string_view step_state_name(StepState state) {
-  static constexpr std::array<std::string_view, 10> kNames{
-      "unproven", "in-place", "left-out", "does-not-fit", "failed",
-      "unclear",  "nothing",  "helps",    "worse",        "harms"};
-  return kNames.at(static_cast<std::size_t>(state));
-}
-
-std::string_view refusal_kind_name(StepRefusal::Kind kind) {
-  static constexpr std::array<std::string_view, 3> kNames{"until-mended", "does-not-fit",
-                                                          "unknown"};
-  return kNames.at(static_cast<std::size_t>(kind));
-}
-
 bool PlanStep::is_recommended() const {
   return contains(std::array{StepState::unproven, StepState::unclear, StepState::nothing,
                              StepState::helps, StepState::worse},
                   state);
 }
 
-void judge_plan_step(PlanStep& planned, const std::vector<AssessedRun>& before,
-                     const std::vector<AssessedRun>& after) {
+void judge_plan_step(PlanStep& planned, const Rows& before, const Rows& after) {
   const std::vector<FaultFigures> earlier = one_for_each_scenario(before);
   const std::vector<FaultFigures> now = one_for_each_scenario(after);
-  const auto scenario = [](const FaultFigures& one) { return one.run.scenario; };
+  const auto scenario = [](const FaultFigures& one) { return one.run->scenario; };
   std::vector<FaultFigures> compared;
   planned.faults.clear();
   for (const FaultFigures& figures : now) {
     const FaultFigures* was = find_by(earlier, scenario, scenario(figures));
-    if (was == nullptr) was = find_by(earlier, scenario, figures.sibling);
+    if (was == nullptr)
+      was = find_by(earlier, scenario, figures.run->made_with->scenario.compare_with);
     if (was != nullptr) compared.push_back(*was);
     planned.faults.push_back(change_between(was, figures));
   }

@@ -8,24 +8,24 @@ namespace ernstfall {
 
 // What one run shows.
 struct FaultFigures {
-  RunRef run;
-  std::string title;
-  std::string sibling;  // `compare_with` of its scenario
+  Row run;
   bool counts = false;
   bool is_harmful =
       false;             // it broke an invariant or the rule `everyday`, or left the cluster broken
   bool is_pair = false;  // of faults, under which only the data has to survive
   OutageValue outage;    // the fault's own
   OutageValue later_outages;  // the sum of those that followed, as during a resync
-  double scatter_ms = 0;      // see timer_scatter_ms()
   std::uint64_t lost = 0;
   std::optional<double> loss_window_ms;  // 0: nothing was lost
   std::optional<OutageValue> one_copy;   // the time without a second copy
   std::optional<double> upload_ms;       // median, before the fault
 };
-FaultFigures figures_of(const AssessedRun& run);
+FaultFigures figures_of(const Row& run);
 
 enum class Change { unknown, same, better, worse };
+constexpr auto enum_names(Change /*change*/) {
+  return std::array{"unknown", "same", "better", "worse"};
+}
 struct ScatteredOutage {
   OutageValue value;
   double scatter_ms = 0;  // see timer_scatter_ms()
@@ -55,7 +55,10 @@ enum class StepState {
   worse,
   harms,
 };
-std::string_view step_state_name(StepState state);  // "in-place"
+constexpr auto enum_names(StepState /*state*/) {
+  return std::array{"unproven", "in-place", "left-out", "does-not-fit", "failed",
+                    "unclear",  "nothing",  "helps",    "worse",        "harms"};
+}
 
 // What a script's `can_apply` said on a real node.
 struct StepRefusal {
@@ -64,7 +67,9 @@ struct StepRefusal {
   std::string node;
   std::string reason;
 };
-std::string_view refusal_kind_name(StepRefusal::Kind kind);  // "until-mended"
+constexpr auto enum_names(StepRefusal::Kind /*kind*/) {
+  return std::array{"until-mended", "does-not-fit", "unknown"};
+}
 
 struct PlanStep {
   Step step;
@@ -89,8 +94,7 @@ struct PlanStep {
   bool awaits_twin() const { return state == StepState::unproven && twin_needs.empty(); }
 };
 // Compares each run in `after` with its scenario's in `before`, or else with that of its sibling.
-void judge_plan_step(PlanStep& planned, const std::vector<AssessedRun>& before,
-                     const std::vector<AssessedRun>& after);
+void judge_plan_step(PlanStep& planned, const Rows& before, const Rows& after);
 
 struct PlanReport {
   std::string cluster;

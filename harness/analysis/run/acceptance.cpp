@@ -15,15 +15,4 @@ void json_fields(JsonFields& fields, Acceptance& acceptance) {
   fields("worse", acceptance.worse);
 }
 
-OrderedJson acceptance_json(const std::optional<Acceptance>& acceptance) {
-  return json_of(acceptance);
-}
-
-std::optional<Acceptance> acceptance_from(const Json& json, const std::string& scenario) {
-  if (!json.is_object() || json.empty()) return std::nullopt;
-  auto acceptance = json_as<Acceptance>(json);
-  acceptance.by.scenario = scenario;
-  return acceptance;
-}
-
 }  // namespace ernstfall

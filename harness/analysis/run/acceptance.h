@@ -30,8 +30,4 @@ constexpr auto enum_names(Acceptance::State) {
 }
 void json_fields(JsonFields& fields, Acceptance& acceptance);  // without the scenario
 
-// As in result.json, night.json and the memory of runs; null: there was none.
-nlohmann::ordered_json acceptance_json(const std::optional<Acceptance>& acceptance);
-std::optional<Acceptance> acceptance_from(const nlohmann::json& json, const std::string& scenario);
-
 }  // namespace ernstfall

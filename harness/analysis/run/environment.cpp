@@ -249,16 +249,20 @@ std::vector<EnvironmentDifference> environment_differences(
 }
 
 SharedSettings make_settings(Environment values) {
-  std::string test = test_identity(values);
-  return std::make_shared<const RunSettings>(RunSettings{std::move(values), std::move(test)});
+  constexpr std::string_view kNodes = "cluster: nodes.";
+  std::erase_if(values, [](const auto& entry) { return changes_by_itself(entry.first); });
+  RunSettings settings{{}, test_identity(values), {}};
+  for (const auto& [key, value] : values)
+    if (key.starts_with(kNodes) && value == "drbd-primary" && settings.primary.empty())
+      settings.primary = key.substr(kNodes.size(), key.rfind(".roles.") - kNodes.size());
+  settings.values = std::move(values);
+  return std::make_shared<const RunSettings>(std::move(settings));
 }
 
-Environment read_settings(const std::filesystem::path& run_folder,
-                          const std::map<std::string, std::string>& versions) {
-  Environment values = read_environment(run_folder).value_or(Environment());
-  std::erase_if(values, [](const auto& entry) { return changes_by_itself(entry.first); });
-  add_versions(values, versions);
-  return values;
+void json_fields(JsonFields& fields, SettingChange& change) {
+  fields("what", change.what);
+  fields("before", change.before);
+  fields("now", change.now);
 }
 
 std::vector<SettingChange> setting_changes(const RunSettings& before, const RunSettings& now) {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/lang/text.h"
 #include "harness/input/scenario/scenario.h"
@@ -48,22 +49,20 @@ std::vector<EnvironmentDifference> environment_differences(
 
 // Shared by runs with equal settings.
 struct RunSettings {
-  Environment values;  // versions, kernel and DRBD options of the nodes, cluster file, scenario
-  std::string test;    // equal for two runs of the same test; empty: not known
+  Environment values;   // versions, kernel and DRBD options of the nodes, cluster file, scenario
+  std::string test;     // equal for two runs of the same test; empty: not known
+  std::string primary;  // by the run's cluster file; empty if that has no roles
 };
 using SharedSettings = std::shared_ptr<const RunSettings>;
+// Leaves out what changes from run to run by itself: mounts, and which units are up.
 SharedSettings make_settings(Environment values);
-
-// Reads a run folder and adds `versions`. Unreadable files yield no values. Anything that changes
-// from run to run by itself is left out: mounts, and which units are up.
-Environment read_settings(const std::filesystem::path& run_folder,
-                          const std::map<std::string, std::string>& versions);
 
 struct SettingChange {
   std::string what;  // "drbd@prod", "prod sysctl vm.swappiness"
   std::string before;
   std::string now;  // empty: not set, or the default
 };
+void json_fields(JsonFields& fields, SettingChange& change);
 // Changed versions and node options. A value that only one side recorded is not a change.
 std::vector<SettingChange> setting_changes(const RunSettings& before, const RunSettings& now);
 

@@ -13,7 +13,6 @@ namespace ernstfall {
 
 struct StepType;  // see harness/analysis/run/recovery/steps.h
 
-NameTable<RecoveredBy> enum_names(RecoveredBy);
 NameTable<OutageOrigin> enum_names(OutageOrigin);
 Text how_recovered(RecoveredBy value);  // "recovered by itself", "not recovered"
 

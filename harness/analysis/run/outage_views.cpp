@@ -65,10 +65,4 @@ OutageValue RunReport::later_outages() const {
   return sum;
 }
 
-std::optional<double> RunSummary::cost_ms() const {
-  if (all_outages) return all_outages->upper_ms;
-  const std::optional<double>& longest_ms = longest_outage().upper_ms;
-  return longest_ms ? std::optional(*longest_ms + way_back_ms.value_or(0)) : std::nullopt;
-}
-
 }  // namespace ernstfall

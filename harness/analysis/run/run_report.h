@@ -10,11 +10,10 @@
 #include <vector>
 
 #include "harness/analysis/compare/statistics.h"
-#include "harness/analysis/run/acceptance.h"
-#include "harness/analysis/run/environment.h"
 #include "harness/analysis/run/impact.h"
 #include "harness/analysis/run/outage_result.h"
 #include "harness/analysis/run/path/result.h"
+#include "harness/analysis/table/summary.h"
 #include "harness/analysis/verdict/canary.h"
 #include "harness/analysis/verdict/capacity.h"
 #include "harness/analysis/verdict/household.h"
@@ -22,18 +21,8 @@
 #include "harness/analysis/verdict/rehearsal.h"
 #include "harness/analysis/verdict/upgrade_trial.h"
 #include "harness/execution/inject/journal.h"
-#include "harness/foundation/core/exit_code.h"
 
 namespace ernstfall {
-
-enum class RunVerdict { pass, inconclusive, violated, dirty };  // from best to worst
-NameTable<RunVerdict> enum_names(RunVerdict);
-ExitCode exit_code_for(RunVerdict verdict);
-
-enum class ClusterClass { ha, data_ha, backup_like, unsafe, unknown };
-NameTable<ClusterClass> enum_names(ClusterClass);  // its words say what it means, in one sentence
-// From bad (0: unsafe, or not known) to good (3: ha).
-int class_rank(ClusterClass value);
 
 // The fault's own outage, or the proof that it caused none, and what else the recovery took.
 struct RtoResult : OutageResult {
@@ -153,74 +142,6 @@ struct ClassReason {
   Text rule;
   Verdict verdict = Verdict::unknown;
   Text evidence;
-};
-
-// What nights and trends keep of a rehearsal.
-struct PastRehearsal {
-  std::optional<bool> could_take_over;  // none: unknown
-  std::string summary;                  // in English
-  std::optional<double> mounted_ms;
-  std::optional<double> service_up_ms;
-  std::optional<double> pause_ms;
-  std::optional<double> predicted_outage_ms;
-  // Of the comparison of the disks, as in DiskCoverage.
-  std::optional<double> compared_share;
-  std::optional<double> round_ms;
-  std::optional<double> differing_bytes;
-  // Of a power cut on a copy.
-  std::optional<double> cut_acknowledged;
-  std::optional<double> cut_lost;
-  std::optional<double> cut_window_ms;
-};
-
-// A run in a few numbers: a row of an overview, a night or a trend, or another run's sibling.
-// Fields that its source does not hold keep their defaults, which mean "unknown".
-struct RunSummary {
-  std::string run_id;  // the folder's name; a repeat's includes that of its suite
-  std::string folder;  // empty: deleted since
-  std::string cluster;
-  std::string scenario;
-  std::string started_utc;
-  double duration_s = 0;
-  RunVerdict verdict = RunVerdict::inconclusive;
-  bool counts = false;                       // it ran to its end and the checks reached a verdict
-  Text aborted;                              // why it ended early
-  std::string why;                           // in English
-  OutageValue outage;                        // the fault's own
-  std::optional<OutageValue> longer_outage;  // the longest that is judged, if that is another
-  std::optional<OutageValue> all_outages;    // their sum; older releases did not store it
-  std::optional<bool> survived;              // see RunReport::survived()
-  std::optional<double> way_back_ms;         // the second outage of an attended run, at most
-  std::optional<double> outage_allowed_ms;
-  std::optional<double> latency_before_ms;  // median, of the probe that runs are compared by
-  std::optional<double> latency_during_ms;
-  std::uint64_t lost = 0;        // acknowledged writes
-  std::uint64_t unreadable = 0;  // likewise, and not among the lost
-  std::optional<Acceptance> accepted;
-  std::optional<PastRehearsal> rehearsal;
-  LossSeen loss_seen = LossSeen::on_cluster;
-  // If another node took over from a killed Primary: the outage without the wait for an operator.
-  std::optional<double> takeover_ms;
-  SharedSettings settings = make_settings({});
-
-  // In result.json, but not in memory.sqlite.
-  bool attended = false;
-  ClusterClass cluster_class = ClusterClass::unknown;
-  RecoveredBy recovered_by = RecoveredBy::nobody;
-  std::vector<std::string> not_judged;  // checks whose verdict is unknown
-
-  // Only when recomputed from the history.
-  bool readable = true;
-  bool has_page = true;             // report.html
-  Text why_not;                     // why it does not count
-  std::uint64_t acknowledged = 0;   // writes; 0: nothing is known about lost ones
-  std::uint64_t not_read_back = 0;  // acknowledged, but stuck or never read: possibly lost
-  std::optional<Bounds> redundancy_ms;
-  bool whole_at_end = false;  // for a soak, which has no redundancy time
-
-  const OutageValue& longest_outage() const { return longer_outage ? *longer_outage : outage; }
-  // What the run cost its users at most; none: an outage has no known end.
-  std::optional<double> cost_ms() const;
 };
 
 // How a node's power can be switched: what a cluster manager could fence it with.

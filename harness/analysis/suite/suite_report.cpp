@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "harness/analysis/archive/load.h"
-#include "harness/analysis/archive/measures.h"
+#include "harness/analysis/table/read_rows.h"
 #include "harness/execution/suite/levels.h"
 #include "harness/execution/suite/suite.h"
 #include "harness/foundation/core/lists.h"
@@ -103,32 +102,16 @@ SuiteRunResult as_logged(const SuiteRun& logged) {
   return result;
 }
 
-void take_run(SuiteRunResult& result, const LoadedRun& run, const Threshold* threshold) {
-  const Trial trial = judge_trial(run.report, run.history, threshold);
-  result.outcome = trial.outcome;
-  result.why = trial.why;
-  result.answers = trial.answers;
-  result.verdict = run.report.verdict;
-  result.household = run.report.household;
-  result.versions = run.report.versions;
-  result.outage_lower_ms = run.report.longest_outage().lower_ms;
-  result.outage_upper_ms = run.report.longest_outage().upper_ms;
-  if (run.report.rpo.acknowledged > 0 && run.report.rpo.seen != LossSeen::nowhere)
-    result.lost = run.report.rpo.unusable();
-}
-
 // Adds the run's own result. An interrupted run is not judged, whatever it shows.
-void take_folder(SuiteRunResult& result, const SuiteRun& logged, const Result<LoadedRun>& run,
-                 const Scenario& scenario) {
-  if (run && is_run_of_suite(run->scenario, scenario, logged.level))
-    take_run(result, *run, scenario.threshold ? &*scenario.threshold : nullptr);
-  else if (run)
-    result.why = Msg::lo_other_scenario;
-  else
-    result.why = {Msg::lo_not_readable, {to_string(run.error())}};
-  if (!result.interrupted) return;
-  result.outcome = TrialOutcome::unclear;
-  if (logged.ended) result.why = logged.why;
+void take_row(SuiteRunResult& result, const SuiteRun& logged, const Row& run,
+              const Scenario& scenario) {
+  Trial trial{TrialOutcome::unclear, run->problem.empty() ? Msg::lo_other_scenario : run->why_not};
+  if (run->problem.empty() && is_run_of_suite(run->made_with->scenario, scenario, logged.level)) {
+    result.row = run;
+    trial = judge_trial(*run, scenario.threshold ? &*scenario.threshold : nullptr);
+  }
+  if (!result.interrupted) result.outcome = trial.outcome;
+  if (!logged.ended || !logged.interrupted) result.why = trial.why;
 }
 
 Result<ThresholdReport> threshold_report(const Scenario& scenario, const SuiteState& state) {
@@ -155,16 +138,7 @@ Result<ThresholdReport> threshold_report(const Scenario& scenario, const SuiteSt
   return report;
 }
 
-void count(SuiteReport& report) {
-  for (const SuiteRunResult& run : report.runs) {
-    if (!run.counts())
-      ++report.not_counted;
-    else
-      ++(run.outcome == TrialOutcome::held ? report.held : report.broke);
-  }
-}
-
-bool narrow(const SuiteMeasure& measure) {
+bool narrow(const SummedMeasure& measure) {
   if (measure.values.n == 0) return true;  // there is no such thing in this scenario
   if (measure.values.missing > 0 || !measure.median_interval || !measure.values.median)
     return false;
@@ -175,28 +149,17 @@ bool narrow(const SuiteMeasure& measure) {
   return interval.upper - interval.lower <= std::max(kClearLeastMs, kClearShare * middle);
 }
 
-bool all_equal(const SuiteMeasure& measure) {
+bool all_equal(const SummedMeasure& measure) {
   if (measure.values.n == 0) return true;
   return measure.values.missing == 0 && measure.values.min->lower == measure.values.max->upper;
 }
 
 }  // namespace
 
-std::vector<SuiteMeasure> suite_measures(const std::vector<const RunReport*>& counted) {
-  std::vector<SuiteMeasure> measures;
-  for (const MeasureValues& values : measures_of(counted, {})) {
-    SuiteMeasure measure{values};
-    measure.values = summary_of_values(values.base, values.base_missing);
-    measure.median_interval = median_interval(values.base, kMedianConfidence);
-    measures.push_back(measure);
-  }
-  return measures;
-}
-
 Text clear_answer(const SuiteReport& report) {
   const std::size_t counted = report.held + report.broke;
   if (counted < kFewestForClear || (report.held > 0 && report.broke > 0)) return {};
-  for (const SuiteMeasure& measure : report.measures) {
+  for (const SummedMeasure& measure : report.measures) {
     if (measure.kind == MeasureKind::loss && !all_equal(measure)) return {};
     const bool decides =
         measure.kind == MeasureKind::outage || measure.kind == MeasureKind::redundancy;
@@ -215,17 +178,21 @@ Result<SuiteReport> load_suite(const fs::path& folder, const Catalogue& catalogu
   if (scenario.threshold.has_value() != (state.kind == SuiteKind::threshold))
     return fail_at(Errc::corrupt, folder.string(), "suite.jsonl and scenario.yaml do not fit");
   SuiteReport report = without_runs(folder, state, scenario);
-  std::vector<RunReport> counted;
-  Siblings siblings;
+  std::vector<fs::path> folders;
+  for (const SuiteRun& logged : state.runs)
+    if (!logged.folder.empty()) folders.push_back(folder / logged.folder);
+  const Rows rows = rows_of_folders(folders, catalogue);
+  report.dirty = contains(rows, &RunRow::verdict, RunVerdict::dirty);
+  Rows judged;
+  auto row = rows.begin();
   for (const SuiteRun& logged : state.runs) {
     SuiteRunResult& result = report.runs.emplace_back(as_logged(logged));
-    if (logged.folder.empty()) continue;
-    auto run = load_run(folder / logged.folder, catalogue, &siblings);
-    take_folder(result, logged, run, scenario);
-    if (run && run->report.verdict == RunVerdict::dirty) report.dirty = true;
-    if (run && result.outcome != TrialOutcome::unclear) counted.push_back(std::move(run->report));
+    if (!logged.folder.empty()) take_row(result, logged, *row++, scenario);
+    if (result.counts()) judged.push_back(result.row);
+    ++(!result.counts()                       ? report.not_counted
+       : result.outcome == TrialOutcome::held ? report.held
+                                              : report.broke);
   }
-  count(report);
   if (scenario.threshold) {
     ERNSTFALL_TRY(
         report.threshold,
@@ -233,9 +200,7 @@ Result<SuiteReport> load_suite(const fs::path& folder, const Catalogue& catalogu
                          with_outcomes(state, pluck(report.runs, &SuiteRunResult::outcome))));
     return report;
   }
-  std::vector<const RunReport*> pointers;
-  for (const RunReport& run : counted) pointers.push_back(&run);
-  report.measures = suite_measures(pointers);
+  report.measures = sum_up(judged);
   return report;
 }
 

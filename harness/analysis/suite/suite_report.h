@@ -1,15 +1,14 @@
-// suite_report: a suite's result: repeats of one scenario, or a threshold. Recomputed from the
-// raw history of each run and from suite.jsonl; a stored suite.json or threshold.json is not read.
+// suite_report: a suite's result: repeats of one scenario, or a threshold. Made from the
+// row of each run and from suite.jsonl; a stored suite.json or threshold.json is not read.
 #pragma once
 
 #include <filesystem>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "harness/analysis/archive/measures.h"
 #include "harness/analysis/suite/trial.h"
+#include "harness/analysis/table/measures.h"
 #include "harness/execution/suite/suite_log.h"
 #include "harness/foundation/core/exit_code.h"
 #include "harness/foundation/lang/language.h"
@@ -23,21 +22,14 @@ struct SuiteRunResult {
   TrialOutcome outcome = TrialOutcome::unclear;
   bool interrupted = false;  // no result; it was rerun
   Text why;
-  std::optional<RunVerdict> verdict;
-  std::map<std::string, std::string> versions;  // "drbd@prod" ...
-  AnswersDuringFault answers;
-  std::optional<double> outage_lower_ms;
-  std::optional<double> outage_upper_ms;
-  std::optional<std::uint64_t> lost;  // acknowledged writes
-  std::vector<KindResult> household;
+  Row row;  // none: it did not begin, cannot be read, or is of another scenario
 
   bool counts() const { return !interrupted && outcome != TrialOutcome::unclear; }
-};
-
-// One value over the runs that count. Times in ms.
-struct SuiteMeasure : MeasureId {
-  SampleSummary values = {};
-  std::optional<Bounds> median_interval = {};  // with kMedianConfidence; none: too few
+  AnswersDuringFault answers() const { return row ? row->answers : AnswersDuringFault(); }
+  OutageValue outage() const { return row ? row->longest_outage() : OutageValue(); }
+  std::optional<std::uint64_t> lost() const {
+    return row && row->knows_loss() ? std::optional(row->rpo.unusable()) : std::nullopt;
+  }
 };
 
 struct ThresholdLevel {
@@ -62,7 +54,6 @@ struct ThresholdReport {
 };
 
 struct SuiteReport {
-  int schema_version = 1;
   std::string suite_id;
   SuiteKind kind = SuiteKind::repeat;
   std::string scenario;
@@ -78,7 +69,7 @@ struct SuiteReport {
   std::size_t held = 0;  // of those that count
   std::size_t broke = 0;
   std::size_t not_counted = 0;
-  std::vector<SuiteMeasure> measures;  // of repeats
+  std::vector<SummedMeasure> measures;  // of repeats
   std::optional<ThresholdReport> threshold;
   Text end;  // why it ended; empty: running
   bool dirty = false;
@@ -86,7 +77,6 @@ struct SuiteReport {
   std::string file_stem() const { return threshold ? "threshold" : "suite"; }
 };
 
-constexpr double kMedianConfidence = 0.9;  // five runs can give it
 constexpr std::size_t kFewestForClear = 5;
 constexpr double kClearShare = 0.1;  // of the median
 constexpr double kClearLeastMs = 250;
@@ -103,8 +93,6 @@ Text clear_answer(const SuiteReport& report);
 // Errors: not a suite folder, its own files damaged. A run that cannot be read is among the runs,
 // unclear, with the reason.
 Result<SuiteReport> load_suite(const std::filesystem::path& folder, const Catalogue& catalogue);
-// Pure parts of it.
-std::vector<SuiteMeasure> suite_measures(const std::vector<const RunReport*>& counted);
 
 // Repeats: 0 all held, 1 one broke, 2 fewer count than asked for. Thresholds: 0 found or never
 // broke, 1 broken already at the harmless end, 2 noisy or incomplete. Dirty beats all.

@@ -5,6 +5,7 @@
 
 #include "harness/analysis/compare/sides.h"
 #include "harness/analysis/compare/statistics.h"
+#include "harness/analysis/table/read_rows.h"
 #include "harness/analysis/trend/trend.h"
 
 namespace ernstfall {
@@ -12,14 +13,11 @@ namespace {
 
 constexpr std::size_t kSlowNights = 2;
 
-Result<ComparedSide> side_of(const std::vector<const RunSummary*>& runs,
-                             const Catalogue& catalogue) {
+ComparedSide side_of(const std::vector<const RunSummary*>& runs, const Catalogue& catalogue) {
   std::vector<std::filesystem::path> folders;
   for (const RunSummary* run : runs)
     if (!run->folder.empty()) folders.emplace_back(run->folder);
-  ComparedSide side;
-  ERNSTFALL_TRY(side.runs, read_runs(folders, catalogue));
-  return side;
+  return {rows_of_folders(folders, catalogue)};
 }
 
 std::vector<double> worst_outages(const std::vector<const RunSummary*>& runs) {
@@ -49,10 +47,8 @@ bool is_in_doubt(const std::string& scenario, const std::vector<RunSummary>& run
   });
 }
 
-Result<CompareOutcome> settle_doubt(const std::string& scenario,
-                                    const std::vector<RunSummary>& before,
-                                    const std::vector<RunSummary>& more,
-                                    const Catalogue& catalogue) {
+Result<Verdict> settle_doubt(const std::string& scenario, const std::vector<RunSummary>& before,
+                             const std::vector<RunSummary>& more, const Catalogue& catalogue) {
   const std::vector<RunSummary> same = runs_of_newest_test(before, scenario);
   std::vector<const RunSummary*> base = measured_runs(same);
   base.resize(base.size() - std::min(base.size(), kSlowNights));
@@ -60,16 +56,16 @@ Result<CompareOutcome> settle_doubt(const std::string& scenario,
     base.erase(base.begin(), base.end() - static_cast<std::ptrdiff_t>(kDoubtNights));
   std::vector<const RunSummary*> candidate;
   for (const RunSummary& run : more) candidate.push_back(&run);
-  ERNSTFALL_TRY(const ComparedSide base_side, side_of(base, catalogue));
-  ERNSTFALL_TRY(const ComparedSide candidate_side, side_of(candidate, catalogue));
+  const ComparedSide base_side = side_of(base, catalogue);
+  const ComparedSide candidate_side = side_of(candidate, catalogue);
   ERNSTFALL_CHECK(check_sides_differ(base_side, candidate_side));
-  const CompareOutcome outcome = compare_runs(base_side.runs, candidate_side.runs, {}).outcome;
-  if (outcome != CompareOutcome::regression) return outcome;
+  const Verdict outcome = compare_runs(base_side.runs, candidate_side.runs, {}).outcome;
+  if (outcome != Verdict::fail) return outcome;
   const std::vector<double> nights = worst_outages(base);
   const bool slower_than_each = std::ranges::all_of(
       nights,
       [tonight = median(worst_outages(candidate))](double night) { return tonight > night; });
-  return slower_than_each ? outcome : CompareOutcome::unknown;
+  return slower_than_each ? outcome : Verdict::unknown;
 }
 
 }  // namespace ernstfall

@@ -19,9 +19,7 @@ bool is_in_doubt(const std::string& scenario, const std::vector<RunSummary>& run
 // Compares `more`, the extra runs, with those before the two slow ones, where their folders still
 // exist. They share one night, so they are a regression only if it is the third in a row that is
 // slower than all earlier ones.
-Result<CompareOutcome> settle_doubt(const std::string& scenario,
-                                    const std::vector<RunSummary>& before,
-                                    const std::vector<RunSummary>& more,
-                                    const Catalogue& catalogue);
+Result<Verdict> settle_doubt(const std::string& scenario, const std::vector<RunSummary>& before,
+                             const std::vector<RunSummary>& more, const Catalogue& catalogue);
 
 }  // namespace ernstfall

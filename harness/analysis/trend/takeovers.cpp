@@ -13,7 +13,7 @@ std::vector<TrendFailover> failovers_of(const std::vector<RunSummary>& runs) {
     if (!run.takeover_ms) continue;
     TrendFailover& failover = failovers.emplace_back();
     failover.run = run;
-    if (prediction == nullptr || !had_primary(*prediction, primary_of_run(run))) continue;
+    if (prediction == nullptr || !had_primary(*prediction, run.settings->primary)) continue;
     failover.predicted_ms = prediction->rehearsal->predicted_outage_ms;
     failover.predicted_utc = prediction->started_utc;
   }

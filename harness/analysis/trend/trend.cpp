@@ -67,8 +67,8 @@ std::string slower_since(const TrendScenario& row, const std::vector<NightReport
   for (auto night = nights.rbegin(); night != nights.rend() && night->started_utc > known; ++night)
     for (const NightDoubt& doubt : night->doubts)
       if (doubt.scenario == row.scenario)
-        return doubt.answer == compare_outcome_name(CompareOutcome::regression) ? night->started_utc
-                                                                                : std::string();
+        return doubt.answer == named(kComparisonVerdicts, Verdict::fail).name ? night->started_utc
+                                                                              : std::string();
   return {};
 }
 
@@ -127,7 +127,7 @@ std::vector<RunSummary> runs_of_newest_test(const std::vector<RunSummary>& runs,
     if (run.scenario == scenario) same.push_back(run);
   if (same.empty()) return same;
   const std::string test = same.back().settings->test;
-  const std::string primary = primary_of_run(same.back());
+  const std::string primary = same.back().settings->primary;
   std::erase_if(same, [&](const RunSummary& run) {
     return run.settings->test != test || !had_primary(run, primary);
   });
@@ -179,9 +179,8 @@ bool fell_short(const NightReport& night) {
   return night.outcome == NightOutcome::idle && !is_night_off(night);
 }
 
-TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& runs,
-                     const std::vector<NightReport>& nights,
-                     const std::vector<PastThreshold>& thresholds, const std::string& now_utc) {
+TrendReport trend_of(const RunTable& past, const std::string& now_utc) {
+  const auto& [cluster, runs, nights, thresholds] = past;
   TrendReport trend;
   trend.cluster = cluster;
   trend.now_utc = now_utc;
@@ -211,7 +210,7 @@ TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& 
   trend.gaps = gaps_between(nights, now_utc);
   trend.thresholds = newest_thresholds(thresholds);
   for (auto run = runs.rbegin(); run != runs.rend(); ++run)
-    if (run->rehearsal && had_primary(*run, primary_of_run(runs.back())))
+    if (run->rehearsal && had_primary(*run, runs.back().settings->primary))
       trend.rehearsals.push_back(*run);
   trend.failovers = failovers_of(runs);
   trend.months = months_of(runs);

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/analysis/night/night.h"
+#include "harness/analysis/table/run_table.h"
 #include "harness/foundation/lang/language.h"
 
 namespace ernstfall {
@@ -82,7 +82,6 @@ struct TrendMonth {
 };
 
 struct TrendReport {
-  int schema_version = 1;
   std::string cluster;
   std::string now_utc;
   std::vector<TrendScenario> scenarios;   // the worst first
@@ -94,10 +93,8 @@ struct TrendReport {
   std::vector<TrendMonth> months;         // the newest first
 };
 
-// Pure. All of one cluster, the oldest first.
-TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& runs,
-                     const std::vector<NightReport>& nights,
-                     const std::vector<PastThreshold>& thresholds, const std::string& now_utc);
+// Pure.
+TrendReport trend_of(const RunTable& past, const std::string& now_utc);
 std::vector<TrendFailover> failovers_of(const std::vector<RunSummary>& runs);
 std::vector<TrendMonth> months_of(const std::vector<RunSummary>& runs);
 // The least favourable bound in ms, infinity when it never recovered; none: not measured.

@@ -29,6 +29,7 @@ enum class OutageOrigin : std::uint8_t { nothing, fault, undo, resync, failback,
 // What ended the outage, from the least help to the most. `undo`: the service came back only after
 // the fault was undone. `repair`: not even then, but after the cluster file's repair steps.
 enum class RecoveredBy : std::uint8_t { itself, operator_steps, undo, repair, nobody };
+NameTable<RecoveredBy> enum_names(RecoveredBy);
 
 struct OutageFigures {
   std::size_t number = 0;      // from 1, in order of time; 0: there was no such outage

@@ -47,6 +47,7 @@ struct RpoResult {
   std::uint64_t stuck_for_good = 0;
 
   std::uint64_t unusable() const { return lost + stuck_for_good; }
+  std::uint64_t not_read_back() const { return stuck + unaudited; }  // so possibly lost
   std::vector<LostWrite> broken_writes() const;
 };
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/foundation/core/exit_code.h"
 #include "harness/foundation/lang/named.h"
 
 namespace ernstfall {
@@ -13,6 +14,11 @@ enum class Verdict { pass, unknown, fail };
 NameTable<Verdict> enum_names(Verdict);
 constexpr Verdict merge(Verdict a, Verdict b) {
   return a > b ? a : b;
+}
+constexpr ExitCode exit_code_for(Verdict verdict) {
+  return verdict == Verdict::pass   ? ExitCode::pass
+         : verdict == Verdict::fail ? ExitCode::violated
+                                    : ExitCode::inconclusive;
 }
 
 struct Evidence {

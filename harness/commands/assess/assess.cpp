@@ -1,5 +1,8 @@
 // assess: makes the missing runs if there is a cluster, and judges all of them.
 #include "harness/analysis/assess/assessment.h"
+#include "harness/analysis/compare/sides.h"
+#include "harness/analysis/table/folders.h"
+#include "harness/analysis/table/read_rows.h"
 #include "harness/commands/assess/assess_suite.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/results/remembered.h"
@@ -43,7 +46,8 @@ Result<ExitCode> assess_cluster(AssessRequest request) {
     return fail(Errc::usage,
                 "expected run folders, folders of runs, or a cluster to make the runs on");
   const std::vector<fs::path> paths(request.paths.begin(), request.paths.end());
-  ERNSTFALL_TRY(const auto runs, read_assessed(paths, catalogue()));
+  ERNSTFALL_TRY(const auto runs, read_rows(paths, catalogue()));
+  ERNSTFALL_CHECK(check_sides_differ({runs}, {}));
   ERNSTFALL_TRY(const Assessment assessment, assess_runs(runs, settings));
   if (!request.folder.empty())
     ERNSTFALL_CHECK(

@@ -3,10 +3,10 @@
 
 #include <fmt/core.h>
 
-#include "harness/analysis/archive/proof.h"
-#include "harness/analysis/archive/runs.h"
 #include "harness/analysis/assess/everyday.h"
 #include "harness/analysis/assess/plan.h"
+#include "harness/analysis/table/read_rows.h"
+#include "harness/analysis/table/select.h"
 #include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/launch/signals.h"
@@ -14,6 +14,7 @@
 #include "harness/commands/plan/journals.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/run/awake.h"
+#include "harness/commands/run/run_missing.h"
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
@@ -23,27 +24,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Reading a history takes long, so the result is asked first.
-bool counts_for_assessment(const RunSummary& run) {
-  const auto result = read_summary(run.folder);
-  if (!result || result->not_judged != std::vector<std::string>{"rto"}) return false;
-  Siblings siblings;
-  return !left_out_of_assessment(read_run(run.folder, catalogue(), siblings));
-}
-
-// Those of nights, too.
-Result<std::vector<RunSummary>> runs_so_far(const AssessSuite& suite, const Cluster& cluster) {
-  ERNSTFALL_TRY(Memory memory, open_memory(suite.runs));
-  ERNSTFALL_CHECK(memory.also(suite.folder, cluster.name));
-  ERNSTFALL_TRY(Remembered known, memory.recall(cluster.name));
-  return std::move(known.runs);
-}
-
-// An assessment looks into each run, so it needs their folders.
-std::vector<RunSummary> assessable(std::vector<RunSummary> runs) {
-  std::erase_if(runs, [](const RunSummary& run) { return run.folder.empty(); });
+// An assessment looks into each run, so it needs their folders. Only a run with one open check can
+// count for it and for nobody else.
+std::vector<RunSummary> assessable(const std::vector<RunSummary>& past) {
+  auto runs = where(past, [](const RunSummary& run) { return !run.folder.empty(); });
   for (RunSummary& run : runs)
-    if (!run.counts) run.counts = counts_for_assessment(run);
+    if (!run.counts && run.not_judged.size() == 1)
+      run.counts =
+          !counted(rows_of_folders({run.folder}, catalogue()), CountedFor::assessment).empty();
   return runs;
 }
 
@@ -61,12 +49,12 @@ Versions versions_today(const AssessSuite& suite, const Cluster& cluster,
 
 // The newest runs of the planned scenarios outside the assessment's folder.
 std::vector<fs::path> runs_elsewhere(const AssessSuite& suite, const AssessPlan& plan,
-                                     const Proofs& proofs) {
+                                     const std::vector<RunSummary>& past, const Versions& today) {
   std::error_code ec;
   const fs::path own = fs::weakly_canonical(suite.folder, ec);
   std::vector<fs::path> folders;
   for (const PlannedScenario& planned : plan.scenarios) {
-    const std::vector<const RunSummary*> counted = proofs.of(*planned.scenario);
+    const std::vector<const RunSummary*> counted = proofs_of(*planned.scenario, past, today);
     const std::size_t first =
         counted.size() > kMostRunsElsewhere ? counted.size() - kMostRunsElsewhere : 0;
     for (std::size_t i = first; i < counted.size(); ++i)
@@ -104,13 +92,26 @@ void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario
              to_run.size(), plan.scenarios.size(), format_duration(total));
 }
 
-Result<ExitCode> run_planned(const AssessSuite& suite, const Cluster& cluster,
-                             const Scenario& scenario, const std::stop_token& stop) {
-  RunRequest request = suite;
-  request.runs = suite.folder;
-  ERNSTFALL_TRY(const MadeRun made, run_once(cluster, scenario, request, stop));
-  fmt::print(stderr, "{}: {}\n", scenario.name, name_of(made.loaded.report.verdict));
-  return exit_code_for(made.loaded.report.verdict);
+// False: a run left the cluster dirty. Errors: also if there is nothing to assess, because all were
+// refused and none has run before, as outside the cluster's hours.
+Result<bool> run_planned(const RunRequest& request, const Cluster& cluster,
+                         const std::vector<const PlannedScenario*>& to_run, bool has_others,
+                         const std::stop_token& stop) {
+  std::size_t begun = 0;
+  std::size_t refused = 0;
+  const auto next = [&]() -> Result<const Scenario*> {
+    return begun < to_run.size() ? to_run[begun++]->scenario : nullptr;
+  };
+  const auto take = [&](const Scenario& scenario, const Result<MadeRun>& made) -> Status {
+    // A guard such as `max_nodes` keeps one scenario from running, and not the others.
+    if (!made && made.error().code != Errc::refused) return tl::unexpected(made.error());
+    fmt::print(
+        stderr, "{}: {}\n", scenario.name,
+        made ? std::string(name_of(made->loaded.report.verdict)) : "not run: " + made.error().what);
+    if (made || ++refused < to_run.size() || has_others) return {};
+    return tl::unexpected(made.error());
+  };
+  return run_missing(cluster, request, {next, take}, stop);
 }
 
 }  // namespace
@@ -128,17 +129,18 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   ERNSTFALL_TRY(const AssessPlan plan, plan_assessment(scenarios, cluster));
   if (plan.scenarios.empty()) return none();
   if (!suite.dry_run) ERNSTFALL_CHECK(check_consent(cluster, suite.consent));
-  ERNSTFALL_TRY(const std::vector<RunSummary> all_runs, runs_so_far(suite, cluster));
-  const std::vector<RunSummary> past = assessable(all_runs);
+  ERNSTFALL_TRY(RunTable table, recall(suite.runs, cluster.name, suite.folder));
+  const std::vector<RunSummary> past = assessable(table.runs);
   const std::stop_token stop = suite.dry_run ? std::stop_token() : stop_on_signals();
   const auto awake = suite.dry_run ? nullptr : stay_awake();
   const Versions today = versions_today(suite, cluster, past, stop);
-  const Proofs proofs(past, today);
   std::vector<const PlannedScenario*> to_run;
   for (const PlannedScenario& planned : plan.scenarios)
-    if (proofs.of(*planned.scenario).empty()) to_run.push_back(&planned);
-  SuiteRuns made{
-      ExitCode::pass, runs_elsewhere(suite, plan, proofs), cluster.year.value_or(YearConfig()), {}};
+    if (proofs_of(*planned.scenario, past, today).empty()) to_run.push_back(&planned);
+  SuiteRuns made{ExitCode::pass,
+                 runs_elsewhere(suite, plan, past, today),
+                 cluster.year.value_or(YearConfig()),
+                 {}};
   if (suite.dry_run) {
     print_suite(plan, to_run);
     if (!plan.missing.empty() && cluster.service && cluster.service->units.empty())
@@ -146,28 +148,15 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
     return made;
   }
   if (const auto nodes = NodeSet::open(cluster, *suite.world))
-    made.journals = ask_journals(**nodes, all_runs, stop);
-  std::optional<Error> refused;
-  bool any = false;
-  for (const PlannedScenario* planned : to_run) {
-    const auto code = run_planned(suite, cluster, *planned->scenario, stop);
-    // A guard of the cluster file, as `max_nodes`, keeps one scenario from running, and not the others.
-    if (!code && code.error().code == Errc::refused) {
-      refused = code.error();
-      fmt::print(stderr, "{}: not run: {}\n", planned->scenario->name, refused->what);
-      continue;
-    }
-    if (!code) return tl::unexpected(code.error());
-    any = true;
-    made.code = *code;
-    if (made.code == ExitCode::dirty) break;
-    made.code = ExitCode::pass;
-    if (stop.stop_requested()) break;
-  }
-  // Outside the cluster's hours all are refused: there is nothing to assess then.
-  if (!any && refused && plan.scenarios.size() == to_run.size()) return tl::unexpected(*refused);
+    made.journals = ask_journals(**nodes, table.runs, stop);
+  RunRequest request = suite;
+  request.runs = suite.folder;
+  request.past = &table.runs;
+  ERNSTFALL_TRY(const bool is_clean,
+                run_planned(request, cluster, to_run, to_run.size() < plan.scenarios.size(), stop));
+  if (!is_clean) made.code = ExitCode::dirty;
   // Adds the new runs to the memory, so that the next night finds them.
-  ERNSTFALL_CHECK(runs_so_far(suite, cluster));
+  ERNSTFALL_CHECK(recall(suite.runs, cluster.name, suite.folder));
   return made;
 }
 

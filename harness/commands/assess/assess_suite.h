@@ -13,7 +13,7 @@ namespace ernstfall {
 // How many runs per scenario are taken from other folders.
 inline constexpr std::size_t kMostRunsElsewhere = 20;
 
-// A scenario that already has a run that counts (proof.h), in `runs` or `folder`, is not run again.
+// A scenario that already has a run that counts (select.h), in `runs` or `folder`, is not run again.
 struct AssessSuite : RunRequest {
   std::string folder;  // for the new runs and the report
 };

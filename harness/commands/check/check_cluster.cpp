@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "harness/analysis/archive/cost/measured_cost.h"
+#include "harness/analysis/table/measured_cost.h"
 #include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/results/remembered.h"
@@ -37,11 +37,7 @@ Result<ExitCode> check_and_print(const CheckRequest& arguments) {
   ERNSTFALL_TRY(
       LintReport report,
       check_until_fit(cluster, choice, arguments.wait.value_or(Nanos()), stop_on_signals()));
-  if (std::filesystem::is_directory(arguments.runs)) {
-    const auto past = recall(arguments.runs, report.cluster);
-    warn_on(past);
-    if (past) add_measured_costs(report, past->runs);
-  }
+  add_measured_costs(report, past_runs(arguments.runs, report.cluster));
   arguments.output.print(report);
   return exit_code_for(report);
 }

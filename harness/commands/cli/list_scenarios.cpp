@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "harness/analysis/archive/cost/price_list.h"
 #include "harness/analysis/night/plan.h"
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/foundation/core/json.h"
@@ -75,8 +75,7 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
   note_hidden_scenarios(found);
   ERNSTFALL_TRY(std::vector<Scenario> fitting, load_scenarios(cluster, found.files, &misfits));
   set_aside_without_login(cluster, fitting, misfits);
-  ERNSTFALL_TRY(const Remembered known, recall(runs, cluster.name));
-  const PriceList prices(runs, cluster);
+  ERNSTFALL_TRY(const RunTable known, recall(runs, cluster.name));
   std::size_t width = 0;
   for (const Scenario& scenario : fitting) width = std::max(width, scenario.name.size());
   for (const Misfit& misfit : misfits) width = std::max(width, misfit.scenario.name.size());
@@ -87,7 +86,7 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
     fmt::print(kCostColumns, "", width, "cut off", "takes", "only one copy", "over link", "");
   }
   for (const Scenario& scenario : fitting) {
-    const Price price = prices.of(scenario);
+    const Price price = estimate_impact(scenario, cluster, known.runs);
     const NightTurn turn = with_resync(turn_of(scenario, known.runs), price);
     if (!json) {
       print_cost(scenario, turn, price, width);
@@ -104,7 +103,7 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
     fmt::print(
         "\n\"limit\" is what the scenario allows: the outage is unknown until it has run.\n"
         "(*) also takes what real users wrote and was not flushed yet.\n{}",
-        prices.caveats());
+        estimate_caveats(cluster, known.runs));
   if (!json && !misfits.empty()) fmt::print("\nThese do not:\n");
   for (const Misfit& misfit : misfits) {
     if (!json) {

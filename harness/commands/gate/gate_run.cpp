@@ -4,8 +4,10 @@
 #include <algorithm>
 
 #include "harness/analysis/check/gather.h"
+#include "harness/analysis/table/read_rows.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/results/remembered.h"
+#include "harness/commands/run/run_missing.h"
 #include "harness/execution/inject/executor.h"
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/lists.h"
@@ -37,7 +39,10 @@ class Gate {
     if (!versions && report_.may_be_touched()) return tl::unexpected(std::move(versions.error()));
     if (!versions) return {};
     versions_ = std::move(*versions);
-    return plan();
+    ERNSTFALL_TRY(RunTable table, recall(settings_.runs, cluster_.name));
+    past_ = std::move(table.runs);
+    plan();
+    return {};
   }
 
   // False: it left the cluster dirty.
@@ -57,37 +62,38 @@ class Gate {
   // count twice: then it never will. False: a run left the cluster dirty.
   Result<bool> make_missing_runs(const std::stop_token& stop) {
     std::map<std::string, std::size_t> in_vain;
-    while (const auto name = report_.plan.next_missing(report_.repeats)) {
-      const auto scenario = std::ranges::find(scenarios_, *name, &Scenario::name);
-      const std::size_t before = runs_of(*name);
-      fmt::print(stderr, "-- {}: {} of {}\n", *name, before + 1, report_.repeats);
-      const auto made = run_once(cluster_, *scenario, settings_, stop);
-      if (!made) {
-        ERNSTFALL_CHECK(go_on_without(*name, made.error()));
-        continue;
-      }
-      if (made->loaded.report.verdict == RunVerdict::dirty) return false;
-      ERNSTFALL_CHECK(plan());
-      if (runs_of(*name) == before && ++in_vain[*name] == 2) break;
-    }
-    return true;
+    std::string last;
+    std::size_t had = 0;  // runs of `last`
+    const auto next = [&]() -> Result<const Scenario*> {
+      plan();
+      if (!last.empty() && runs_of(last) == had && ++in_vain[last] == 2) return nullptr;
+      last = report_.plan.next_missing(report_.repeats).value_or("");
+      had = runs_of(last);
+      if (!last.empty()) fmt::print(stderr, "-- {}: {} of {}\n", last, had + 1, report_.repeats);
+      return find_by(scenarios_, &Scenario::name, last);
+    };
+    const auto take = [&](const Scenario& /*scenario*/, const Result<MadeRun>& made) {
+      return made ? Status() : go_on_without(std::exchange(last, {}), made.error());
+    };
+    RunRequest request = settings_;
+    request.past = &past_;
+    ERNSTFALL_TRY(const bool is_clean, run_missing(cluster_, request, {next, take}, stop));
+    plan();
+    if (is_clean && stop.stop_requested() && report_.plan.next_missing(report_.repeats))
+      return fail(Errc::cancelled, "stopped; the same command resumes");
+    return is_clean;
   }
 
-  Status compare() {
-    if (report_.plan.upgraded()) {
-      std::vector<fs::path> before;
-      std::vector<fs::path> now;
-      for (const GateScenario& scenario : report_.plan.scenarios) {
-        before.insert(before.end(), scenario.before.begin(), scenario.before.end());
-        now.insert(now.end(), scenario.now.begin(), scenario.now.end());
-      }
-      if (!now.empty()) {
-        ERNSTFALL_TRY(const auto base, read_runs(before, catalogue()));
-        ERNSTFALL_TRY(const auto candidate, read_runs(now, catalogue()));
-        report_.comparison = compare_runs(base, candidate, settings_.compare);
-      }
+  void compare() {
+    std::vector<fs::path> before;
+    std::vector<fs::path> now;
+    for (const GateScenario& scenario : report_.plan.scenarios) {
+      before.insert(before.end(), scenario.before.begin(), scenario.before.end());
+      now.insert(now.end(), scenario.now.begin(), scenario.now.end());
     }
-    return {};
+    if (report_.plan.upgraded() && !now.empty())
+      report_.comparison = compare_runs(rows_of_folders(before, catalogue()),
+                                        rows_of_folders(now, catalogue()), settings_.compare);
   }
 
   const GateReport& judged() {
@@ -104,14 +110,12 @@ class Gate {
       return tl::unexpected(why);
     fmt::print(stderr, "!  without {}: {}\n", name, to_string(why));
     std::erase_if(scenarios_, [&name](const Scenario& one) { return one.name == name; });
-    return plan();
+    return {};
   }
 
-  Status plan() {
-    ERNSTFALL_TRY(const Remembered past, recall(settings_.runs, cluster_.name));
+  void plan() {
     report_.plan =
-        plan_gate(scenarios_, past.runs, versions_, node_with_role(cluster_, "drbd-primary"));
-    return {};
+        plan_gate(scenarios_, past_, versions_, node_with_role(cluster_, "drbd-primary"));
   }
   std::size_t runs_of(const std::string& name) const {
     const auto* scenario = find_by(report_.plan.scenarios, &GateScenario::name, name);
@@ -122,6 +126,7 @@ class Gate {
   std::vector<Scenario> scenarios_;
   const GateSettings& settings_;
   Versions versions_;
+  std::vector<RunSummary> past_;
   GateReport report_;
 };
 
@@ -146,7 +151,7 @@ Result<std::optional<GateReport>> run_gate(const Cluster& cluster, std::vector<S
     ERNSTFALL_TRY(const bool clean, gate.make_missing_runs(stop));
     if (!clean) return std::nullopt;
   }
-  ERNSTFALL_CHECK(gate.compare());
+  gate.compare();
   return gate.judged();
 }
 

@@ -1,13 +1,14 @@
 // limits_measure: chooses, prices and takes the measurements, in place or on a twin.
 #include "harness/commands/limits/limits_measure.h"
 
-#include "harness/analysis/archive/cost/price_list.h"
 #include "harness/analysis/limits/ranges.h"
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/analysis/twin/plan_topology.h"
 #include "harness/analysis/twin/twin.h"
 #include "harness/commands/launch/scenario_check.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/limits/limits_page.h"
+#include "harness/commands/results/remembered.h"
 #include "harness/commands/run/awake.h"
 #include "harness/commands/run/run_and_print.h"
 #include "harness/commands/run/suite_run.h"
@@ -61,7 +62,7 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
     agenda.text = fmt::format(
         "These run on a staging copy, which is a lab like {}. Your users notice nothing.\n",
         cluster.name);
-  const PriceList prices(request.runs, cluster);
+  const std::vector<RunSummary> past = past_runs(request.runs, cluster.name);
   WholePrice sum;
   Argv not_on_twin;
   for (const Measurement& one : survey.missing) {
@@ -70,7 +71,8 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
     if (uses_twin(request) && !one.suits_twin) {
       not_on_twin.push_back(name);
     } else if (const auto fitted = fit_search(one.scenario, survey.report)) {
-      ERNSTFALL_TRY(const WholePrice price, whole_price(*fitted, prices.of(*fitted)));
+      ERNSTFALL_TRY(const WholePrice price,
+                    whole_price(*fitted, estimate_impact(*fitted, cluster, past)));
       sum += price;
       agenda.names.push_back(name);
       agenda.text +=

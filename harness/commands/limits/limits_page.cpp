@@ -62,7 +62,7 @@ Result<LimitsSurvey> survey_limits(const Cluster& cluster, const std::vector<Sce
   std::vector<PastSearch> past;
   // The cluster's own results come last, so that they replace the twin's.
   for (const bool of_twin : {true, false}) {
-    ERNSTFALL_TRY(const Remembered known,
+    ERNSTFALL_TRY(const RunTable known,
                   memory.recall(of_twin ? twin_name(cluster, kLimitsTwinEnding) : cluster.name));
     add_past_searches(past, known.thresholds, scenarios, of_twin);
     // A twin may have run what the cluster itself cannot.

@@ -1,7 +1,7 @@
 // night_plan: whose turn it is and what that costs, in the hours that the cluster allows.
 #include <fmt/core.h>
 
-#include "harness/analysis/archive/cost/price_list.h"
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/commands/night/night_run.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/execution/faults/fault.h"
@@ -39,17 +39,19 @@ Result<std::optional<Nanos>> open_for(const Cluster& cluster) {
   return std::optional<Nanos>(std::chrono::seconds(open_until(windows, now) - now));
 }
 
-std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const PriceList& prices) {
-  for (NightTurn& turn : turns) turn = with_resync(turn, prices.of(*turn.scenario));
+std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const Cluster& cluster,
+                                    const std::vector<RunSummary>& past) {
+  for (NightTurn& turn : turns)
+    turn = with_resync(turn, estimate_impact(*turn.scenario, cluster, past));
   return turns;
 }
 
 Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                         const NightSettings& settings) {
-  ERNSTFALL_TRY(const Remembered known, recall(settings.runs, cluster.name));
-  const PriceList prices(settings.runs, cluster);
-  const std::vector<NightTurn> turns = with_resyncs(
-      night_turns(scenarios, known.runs, settings.budget, night_choice(cluster)), prices);
+  ERNSTFALL_TRY(const RunTable known, recall(settings.runs, cluster.name));
+  const std::vector<NightTurn> turns =
+      with_resyncs(night_turns(scenarios, known.runs, settings.budget, night_choice(cluster)),
+                   cluster, known.runs);
   ERNSTFALL_TRY(std::optional<Nanos> open, open_for(cluster));
   const bool due = faults_are_due(settings.faults, known.nights, format_utc(wall_now()));
   NightCost spent;
@@ -62,11 +64,11 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
       why = NotRun::not_possible;
     if (!due && !turn.rehearses()) why = NotRun::not_due;
     fmt::print("{:<34} {:<12} last verdict: {}\n    takes {}{}; {}\n", turn.scenario->name,
-               why ? not_run_name(*why) : "runs",
+               why ? name_of(*why) : "runs",
                turn.last_proof.empty() ? "never" : split(turn.last_proof, 'T').front(),
                turn.measured ? "" : "about ", format_duration(turn.cost.time),
                outage_words(turn.cost.outage));
-    if (const Price price = prices.of(*turn.scenario);
+    if (const Price price = estimate_impact(*turn.scenario, cluster, known.runs);
         price.one_copy_max != Nanos() || price.loses_unflushed_writes)
       fmt::print("    without a second copy: {}{}{}\n", one_copy_words(price),
                  price.line_bytes > 0
@@ -82,11 +84,11 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
   }
   fmt::print("altogether {}; {}\n", format_duration(spent.time + rehearsal.time),
              outage_words(spent.outage + rehearsal.outage));
-  if (!due) fmt::print("{}\n", not_run_text(NotRun::not_due).english());
+  if (!due) fmt::print("{}\n", words_for(NotRun::not_due).english());
   if (due && settings.budget.is_set())
     fmt::print("each scenario has its turn within {} nightly runs\n",
                nights_for_all(turns, settings.budget));
-  fmt::print("{}", prices.caveats());
+  fmt::print("{}", estimate_caveats(cluster, known.runs));
   return {};
 }
 

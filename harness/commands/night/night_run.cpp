@@ -5,9 +5,10 @@
 
 #include <algorithm>
 
-#include "harness/analysis/archive/overview/overview.h"
 #include "harness/analysis/night/findings.h"
+#include "harness/analysis/overview/overview.h"
 #include "harness/analysis/run/to_accept.h"
+#include "harness/analysis/table/read_rows.h"
 #include "harness/analysis/trend/doubt.h"
 #include "harness/analysis/trend/trend.h"
 #include "harness/commands/check/check_until_fit.h"
@@ -16,7 +17,7 @@
 #include "harness/commands/night/night_heal.h"
 #include "harness/commands/night/night_tell.h"
 #include "harness/commands/results/remembered.h"
-#include "harness/commands/run/one_run.h"
+#include "harness/commands/run/run_missing.h"
 #include "harness/execution/inject/journal.h"
 #include "harness/execution/run/guards/expected_targets.h"
 #include "harness/execution/run/guards/guards.h"
@@ -27,7 +28,7 @@
 #include "harness/foundation/lang/stored.h"
 #include "harness/input/cluster/roles.h"
 #include "harness/input/cluster/stored_cluster.h"
-#include "reports/json/night.h"
+#include "reports/json/night_metrics.h"
 #include "reports/pages/emergency.h"
 #include "reports/render.h"
 
@@ -91,45 +92,41 @@ class NightInProgress {
     ERNSTFALL_TRY(EarlierRunsHealed healed, heal_earlier_runs(cluster_, settings_, stop_));
     night_.finished = std::move(healed.finished);
     unhealed_ = std::move(healed.problems);
-    ERNSTFALL_TRY(Remembered known, recall(settings_.runs, cluster_.name));
-    past_ = std::move(known.runs);
-    const std::vector<RunSummary> before = past_;
-    const std::vector<NightTurn> unpriced =
-        night_turns(scenarios, past_, settings_.budget, night_choice(cluster_));
-    std::vector<NightTurn> turns = with_resyncs(unpriced, {settings_.runs, cluster_});
-    ERNSTFALL_CHECK(open(turns, known.nights));
-    faults_due_ = faults_are_due(settings_.faults, known.nights, night_.started_utc);
+    ERNSTFALL_TRY(table_, recall(settings_.runs, cluster_.name));
+    request_.past = &table_.runs;
+    const std::size_t runs_before = table_.runs.size();
+    turns_ = night_turns(scenarios, table_.runs, settings_.budget, night_choice(cluster_));
+    ERNSTFALL_CHECK(open(table_.nights));
+    faults_due_ = faults_are_due(settings_.faults, table_.nights, night_.started_utc);
     ERNSTFALL_CHECK(look_before());
     tell_first();
     run_check();
     look_at_limits(scenarios);
-    for (std::size_t i = 0; i < turns.size(); ++i) {
-      const std::size_t ran = night_.runs.size();
-      ERNSTFALL_CHECK(take(turns[i]));
-      // A run records DRBD's settings of today, and may have measured the line.
-      if (night_.runs.size() > ran) turns = with_resyncs(unpriced, {settings_.runs, cluster_});
-      warn_on(write_report(folder_, "night", night_, language_));
-    }
-    settle_doubts(turns, known.nights);
-    close(before);
+    ERNSTFALL_CHECK(take_turns());
+    for (const NightTurn& turn : turns_) ERNSTFALL_CHECK(settle_any_doubt(turn));
+    close(runs_before);
     warn_on(renew_emergency_page());
     if (!settings_.metrics.empty())
-      warn_on(write_night_metrics(settings_.metrics, night_, past_, limits_));
+      warn_on(write_night_metrics(settings_.metrics, night_, table_.runs, limits_));
     tell_end(cluster_, night_, before_ ? &*before_ : nullptr, language_, stop_);
     warn_on(write_report(folder_, "night", night_, language_));
-    warn_on(write_trend(settings_.runs, cluster_.name, language_));
+    // The memory learns of tonight's results before anybody deletes their folders.
+    warn_on(open_memory(settings_.runs));
+    table_.nights.push_back(night_);
+    warn_on(write_trend_page(settings_.runs, trend_of(table_, now_utc()), language_));
     return night_;
   }
 
  private:
-  Status open(const std::vector<NightTurn>& turns, const std::vector<NightReport>& nights) {
+  Status open(const std::vector<NightReport>& nights) {
     const RunClock clock;
     ERNSTFALL_TRY(folder_, make_unique_folder(settings_.runs,
                                               format_utc_compact(clock.wall_base) + "-night"));
     night_.night_id = folder_.filename().string();
     night_.cluster = cluster_.name;
     night_.started_utc = format_utc(clock.wall_base);
-    night_.nights_for_all = nights_for_all(turns, settings_.budget);
+    night_.nights_for_all =
+        nights_for_all(with_resyncs(turns_, cluster_, table_.runs), settings_.budget);
     if (!nights.empty()) {
       before_ = nights.back();
       night_.night_before = before_->night_id;
@@ -183,7 +180,7 @@ class NightInProgress {
   // In an outage the page of the last good night is the one that is needed.
   Status renew_emergency_page() const {
     if (check_.situation.primary.empty() || check_.situation.is_outage()) return {};
-    const Document page = emergency_page(cluster_, check_, past_, now_utc());
+    const Document page = emergency_page(cluster_, check_, table_.runs, now_utc());
     const std::string stem = fs::path(settings_.runs) / emergency_page_stem(cluster_);
     ERNSTFALL_CHECK(
         write_file_atomic(stem + ".txt", write_console(page, false, language_), kPrivateMode));
@@ -207,102 +204,123 @@ class NightInProgress {
     night_.why = why;
   }
 
-  Status take(const NightTurn& turn) {
+  // Each run records DRBD's settings of today and may measure the line, so this is asked anew.
+  NightTurn as_of_now(const NightTurn& turn) const {
+    return with_resync(turn, estimate_impact(*turn.scenario, cluster_, table_.runs));
+  }
+
+  // None: it may run now.
+  Result<std::optional<NightPassedOver>> why_passed_over(const NightTurn& turn) {
     const std::string& name = turn.scenario->name;
     if (stop_.stop_requested() && !night_.ended_by) end(NotRun::stopped, {});
-    if (night_.ended_by) {
-      night_.passed_over.push_back({name, *night_.ended_by, {}});
-      return {};
-    }
+    if (night_.ended_by) return NightPassedOver{name, *night_.ended_by, {}};
     // Even a fault that users never noticed before may rely on the standby.
-    if (!turn.rehearses() && (!faults_due_ || standby_failed(night_))) {
-      night_.passed_over.push_back({name, faults_due_ ? NotRun::no_standby : NotRun::not_due, {}});
-      return {};
-    }
+    if (!turn.rehearses() && (!faults_due_ || standby_failed(night_)))
+      return NightPassedOver{name, faults_due_ ? NotRun::no_standby : NotRun::not_due, {}};
     if (const Status expected =
             check_expected_targets(*turn.scenario, cluster_, settings_.consent.primary);
-        !expected) {
-      night_.passed_over.push_back({name, NotRun::not_possible, expected.error().what});
-      return {};
-    }
+        !expected)
+      return NightPassedOver{name, NotRun::not_possible, expected.error().what};
     ERNSTFALL_TRY(const std::optional<Nanos> open, open_for(cluster_));
-    if (const auto why = why_not_now(turn, settings_.budget, spent_, open)) {
-      night_.passed_over.push_back({name, *why, {}});
-      return {};
-    }
-    if (auto made = run(turn))
-      night_.runs.push_back(std::move(*made));
-    else
-      night_.passed_over.push_back({name, not_run_.reason, not_run_.detail});
+    if (const auto why = why_not_now(as_of_now(turn), settings_.budget, spent_, open))
+      return NightPassedOver{name, *why, {}};
+    return std::nullopt;
+  }
+
+  Status take_turns() {
+    auto turn = turns_.begin();
+    const auto next = [&]() -> Result<const Scenario*> {
+      for (; turn != turns_.end(); ++turn) {
+        ERNSTFALL_TRY(const auto passed_over, why_passed_over(*turn));
+        if (!passed_over) return begin(*turn++);
+        night_.passed_over.push_back(*passed_over);
+      }
+      return nullptr;
+    };
+    const auto take = [this](const Scenario& scenario, const Result<MadeRun>& made) {
+      if (const auto passed_over = finish(scenario, made)) {
+        night_.passed_over.push_back(*passed_over);
+      } else {
+        NightRun& run = night_.runs.emplace_back(night_run(*made->summary, table_.runs));
+        run.can_be_accepted = !is_accepted(run.run.accepted) &&
+                              to_accept(made->loaded.report, now_utc().substr(0, 10)).has_value();
+      }
+      warn_on(write_report(folder_, "night", night_, language_));
+      return Status();
+    };
+    ERNSTFALL_CHECK(run_missing(cluster_, request_, {next, take}, stop_));
+    // After a stop or a dirty run, this passes over all that are left.
+    ERNSTFALL_CHECK(next());
     return {};
   }
 
-  // Repeats scenarios that look slower, as far as the budget allows.
-  void settle_doubts(const std::vector<NightTurn>& turns, const std::vector<NightReport>& nights) {
-    for (const NightTurn& turn : turns) {
-      const std::string& name = turn.scenario->name;
-      const bool ran = std::ranges::any_of(
-          night_.runs, [&name](const NightRun& one) { return one.run.scenario == name; });
-      if (!ran || turn.rehearses() || !is_in_doubt(name, past_, nights)) continue;
-      fmt::print(stderr, "-- {}: its last two nightly runs were its slowest; once more\n", name);
-      const std::vector<RunSummary> before = past_;
-      std::vector<RunSummary> more;
-      while (more.size() < kDoubtRuns && !night_.ended_by && !stop_.stop_requested()) {
-        const auto open = open_for(cluster_);
-        if (!open || why_not_now(turn, settings_.budget, spent_, *open)) break;
-        const auto made = run(turn);
-        if (!made) break;
-        more.push_back(made->run);
-      }
-      if (more.empty()) continue;
-      const auto settled = settle_doubt(name, before, more, catalogue());
-      warn_on(settled);
-      const CompareOutcome answer = settled.value_or(CompareOutcome::unknown);
-      night_.doubts.push_back({name, more.size(), std::string(compare_outcome_name(answer))});
-    }
+  // Repeats a scenario that looks slower, as far as the budget allows.
+  Status settle_any_doubt(const NightTurn& turn) {
+    const std::string& name = turn.scenario->name;
+    const bool ran = std::ranges::any_of(
+        night_.runs, [&name](const NightRun& one) { return one.run.scenario == name; });
+    if (!ran || turn.rehearses() || !is_in_doubt(name, table_.runs, table_.nights)) return {};
+    fmt::print(stderr, "-- {}: its last two nightly runs were its slowest; once more\n", name);
+    const std::vector<RunSummary> before = table_.runs;
+    std::vector<RunSummary> more;
+    bool has_failed = false;
+    const auto next = [&]() -> Result<const Scenario*> {
+      if (has_failed || more.size() == kDoubtRuns) return nullptr;
+      ERNSTFALL_TRY(const auto passed_over, why_passed_over(turn));
+      return passed_over ? nullptr : begin(turn);
+    };
+    const auto take = [&](const Scenario& scenario, const Result<MadeRun>& made) {
+      has_failed = finish(scenario, made).has_value();
+      if (!has_failed) more.push_back(*made->summary);
+      return Status();
+    };
+    ERNSTFALL_CHECK(run_missing(cluster_, request_, {next, take}, stop_));
+    if (more.empty()) return {};
+    const auto settled = settle_doubt(name, before, more, catalogue());
+    warn_on(settled);
+    const Verdict answer = settled.value_or(Verdict::unknown);
+    night_.doubts.push_back(
+        {name, more.size(), std::string(named(kComparisonVerdicts, answer).name)});
+    return {};
   }
 
-  // None: `not_run_` says why.
-  std::optional<NightRun> run(const NightTurn& turn) {
-    const Scenario& scenario = *turn.scenario;
-    fmt::print(stderr, "-- {}\n", scenario.name);
-    tell_run(cluster_, night_, scenario.name, turn.cost.time, language_, stop_);
-    const SteadyTime begun = steady_now();
-    auto made = finish(scenario);
-    spent_.time += steady_now() - begun;
-    if (turn.rehearses()) spent_ = {};  // it comes first, and the budget begins after it
-    return made;
-  }
-
-  std::optional<NightRun> finish(const Scenario& scenario) {
-    RunRequest request = settings_;
+  const Scenario* begin(const NightTurn& turn) {
+    fmt::print(stderr, "-- {}\n", turn.scenario->name);
+    tell_run(cluster_, night_, turn.scenario->name, as_of_now(turn).cost.time, language_, stop_);
     if (const auto& allowed = settings_.budget.outage)
-      request.outage_left = *allowed - spent_.outage;
-    const auto made_run = run_once(cluster_, scenario_once(scenario), request, stop_);
-    if (!made_run) return not_begun(scenario, made_run.error());
-    fmt::print(stderr, "-- {}: {}\n", scenario.name, name_of(made_run->loaded.report.verdict));
-    auto run = read_summary(made_run->folder);
-    if (!run) return not_begun(scenario, run.error());
-    if (run->verdict == RunVerdict::dirty)
-      end(NotRun::left_dirty, what_is_left(made_run->loaded.report));
-    else if (read_journal(made_run->folder).value_or(JournalState()).is_watched())
+      request_.outage_left = *allowed - spent_.outage;
+    begun_ = steady_now();
+    return turn.scenario;
+  }
+
+  // None: the run has a result of its scenario.
+  std::optional<NightPassedOver> finish(const Scenario& scenario, const Result<MadeRun>& made) {
+    auto passed_over = made ? take_result(scenario, *made) : not_begun(scenario, made.error());
+    spent_.time += steady_now() - begun_;
+    if (is_night_rehearsal(scenario))
+      spent_ = {};  // it comes first, and the budget begins after it
+    return passed_over;
+  }
+
+  std::optional<NightPassedOver> take_result(const Scenario& scenario, const MadeRun& made) {
+    const RunReport& report = made.loaded.report;
+    fmt::print(stderr, "-- {}: {}\n", scenario.name, name_of(report.verdict));
+    if (!made.summary) return not_begun(scenario, made.summary.error());
+    if (report.verdict == RunVerdict::dirty) {
+      end(NotRun::left_dirty, what_is_left(report));
+    } else if (read_journal(made.folder).value_or(JournalState()).is_watched()) {
       // The order could arrive in the middle of the next fault.
       end(NotRun::unwell, Msg::end_order_unanswered);
-    else if (const Text& why = made_run->loaded.report.aborted; why.id == Msg::rec_postponed)
-      return not_begun(scenario, fail_with(Errc::postponed, why).value());
-    else if (found_nothing_steady(made_run->loaded.report.aborted.id)) {
+    } else if (report.aborted.id == Msg::rec_postponed) {
+      return not_begun(scenario, fail_with(Errc::postponed, report.aborted).value());
+    } else if (found_nothing_steady(report.aborted.id)) {
       // The service was not well: that is no result of the scenario.
-      end(NotRun::unwell, run->aborted);
-      not_run_ = {scenario.name, NotRun::unwell, {}};
-      return std::nullopt;
+      end(NotRun::unwell, made.summary->aborted);
+      return NightPassedOver{scenario.name, NotRun::unwell, {}};
     }
-    spent_.outage +=
-        Nanos(static_cast<std::int64_t>(run->cost_ms().value_or(run->duration_s * 1000) * 1e6));
-    NightRun made = night_run(*run, past_);
-    made.can_be_accepted = !is_accepted(run->accepted) &&
-                           to_accept(made_run->loaded.report, now_utc().substr(0, 10)).has_value();
-    past_.push_back(std::move(*run));
-    return made;
+    const double cost_ms = made.summary->cost_ms().value_or(report.duration_s * 1000);
+    spent_.outage += Nanos(static_cast<std::int64_t>(cost_ms * 1e6));
+    return std::nullopt;
   }
 
   // If no node answers, the network may be down, which says nothing about the cluster.
@@ -314,33 +332,31 @@ class NightInProgress {
     return now.unreachable.size() == cluster_.nodes.size();
   }
 
-  std::nullopt_t not_begun(const Scenario& scenario, const Error& error) {
+  NightPassedOver not_begun(const Scenario& scenario, const Error& error) {
     NotRun reason = why_not_begun(error);
     if (reason == NotRun::unwell && reaches_nobody()) reason = NotRun::unreachable;
     if (stop_.stop_requested()) reason = NotRun::stopped;
     const std::string why = reason == NotRun::stopped ? std::string() : to_string(error);
     fmt::print(stderr, "!  {}: {}\n", scenario.name, to_string(error));
     if (reason != NotRun::not_possible) end(reason, why);
-    not_run_ = {scenario.name, reason, reason == NotRun::not_possible ? why : std::string()};
-    return std::nullopt;
+    return {scenario.name, reason, reason == NotRun::not_possible ? why : std::string()};
   }
 
-  void close(const std::vector<RunSummary>& before) {
+  void close(std::size_t runs_before) {
     const auto too_late = [](const NightPassedOver& one) { return one.reason == NotRun::window; };
     if (!night_.ended_by && night_.runs.empty() &&
         std::ranges::any_of(night_.passed_over, too_late))
       end(NotRun::window, {});
-    night_.changes = night_changes(night_.runs, before);
-    note_longer_outages(night_, past_);
+    night_.changes = night_changes(night_.runs, std::span(table_.runs).first(runs_before));
+    note_longer_outages(night_, table_.runs);
     night_.ended_utc = now_utc();
     judge_night(night_);
     std::vector<fs::path> folders;
     for (const NightRun& run : night_.runs) folders.emplace_back(run.run.folder);
     if (folders.empty()) return;
-    const auto input = read_overview(folders, catalogue());
-    warn_on(input);
-    if (input)
-      warn_on(write_report(folder_, "overview", overview_of(*input, catalogue()), language_));
+    warn_on(write_report(folder_, "overview",
+                         overview_of(rows_of_folders(folders, catalogue()), catalogue()),
+                         language_));
   }
 
   const Cluster& cluster_;
@@ -351,11 +367,13 @@ class NightInProgress {
   NightReport night_;
   LintReport check_;
   std::optional<NightReport> before_;
-  std::vector<RunSummary> past_;  // those of this night, too
+  RunRequest request_ = settings_;
+  RunTable table_;  // with the runs of this night
+  std::vector<NightTurn> turns_;
+  SteadyTime begun_;  // of the run in progress
   std::vector<Limit> limits_;
   NightCost spent_;
   bool faults_due_ = true;
-  NightPassedOver not_run_;
   std::string unhealed_;  // the problems of earlier runs, line by line
 };
 

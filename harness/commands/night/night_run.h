@@ -4,8 +4,8 @@
 #include <stop_token>
 #include <vector>
 
-#include "harness/analysis/archive/cost/price_list.h"
 #include "harness/analysis/night/night.h"
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/commands/run/one_run.h"
 
 namespace ernstfall {
@@ -21,7 +21,8 @@ struct NightSettings : RunRequest {
 
 // Until the hours end in which the cluster allows runs; none: they never end.
 Result<std::optional<Nanos>> open_for(const Cluster& cluster);
-std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const PriceList& prices);
+std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const Cluster& cluster,
+                                    const std::vector<RunSummary>& past);
 // Prints what would run now and what it would cost. Only reads files.
 Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                         const NightSettings& settings);

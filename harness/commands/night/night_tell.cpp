@@ -8,6 +8,7 @@
 #include "harness/analysis/night/tell.h"
 #include "harness/execution/notify/notify.h"
 #include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
 #include "harness/foundation/lang/messages.h"
 #include "reports/pages/night_words.h"
@@ -25,10 +26,8 @@ system_clock::time_point time_of(const std::string& utc) {
 
 std::vector<std::size_t> who_wants(const Cluster& cluster, NotifyConfig::Event event) {
   std::vector<std::size_t> whom;
-  for (std::size_t i = 0; i < cluster.notify.size(); ++i) {
-    const auto& on = cluster.notify[i].on;
-    if (std::find(on.begin(), on.end(), event) != on.end()) whom.push_back(i);
-  }
+  for (std::size_t i = 0; i < cluster.notify.size(); ++i)
+    if (contains(cluster.notify[i].on, event)) whom.push_back(i);
   return whom;
 }
 
@@ -105,13 +104,10 @@ void tell_end(const Cluster& cluster, NightReport& night, const NightReport* bef
   std::vector<std::size_t> missed;
   if (const auto event = event_of(night))
     missed = tell_all(cluster, whom, notice_of(night, *event, language), false, stop);
-  const auto is_in = [](const std::vector<std::size_t>& all, std::size_t i) {
-    return std::find(all.begin(), all.end(), i) != all.end();
-  };
   for (std::size_t i = 0; i < names.size(); ++i) {
-    const bool heard = is_in(whom, i) && !is_in(missed, i);
+    const bool heard = contains(whom, i) && !contains(missed, i);
     night.told[names[i]] = known_after(names[i], night, before, heard);
-    if (is_in(missed, i)) night.not_told.push_back(names[i]);
+    if (contains(missed, i)) night.not_told.push_back(names[i]);
   }
 }
 
@@ -122,12 +118,12 @@ void tell_again(const Cluster& cluster, NightReport& before, Language language,
   const std::vector<std::string> names = notifier_names(cluster.notify);
   std::vector<std::size_t> whom;
   for (std::size_t i = 0; i < names.size(); ++i)
-    if (std::count(before.not_told.begin(), before.not_told.end(), names[i]) > 0) whom.push_back(i);
+    if (contains(before.not_told, names[i])) whom.push_back(i);
   const std::vector<std::size_t> missed =
       tell_all(cluster, whom, notice_of(before, *event, language), true, stop);
   before.not_told.clear();
   for (const std::size_t i : whom)
-    if (std::find(missed.begin(), missed.end(), i) == missed.end())
+    if (!contains(missed, i))
       before.told[names[i]] = bad_news(before);
     else
       before.not_told.push_back(names[i]);

@@ -107,11 +107,11 @@ void note_answer(PlanStep& planned, const Json& step) {
   planned.is_outdated = json_at(step, {"outdated"}) == true;
   planned.needs_rollback = flag_of(step, "needs_rollback");
   planned.is_recorded = flag_of(step, "recorded");
-  if (json_text_at(step, {"state"}) == step_state_name(StepState::in_place))
+  if (json_text_at(step, {"state"}) == name_of(StepState::in_place))
     planned.state = StepState::in_place;
   for (const Json& one : objects_of(step, "refusals"))
     for (const Kind kind : {Kind::until_mended, Kind::does_not_fit, Kind::unknown})
-      if (text_of(one, "kind") == refusal_kind_name(kind))
+      if (text_of(one, "kind") == name_of(kind))
         note_refusal(planned, {kind, text_of(one, "node"), text_of(one, "reason")});
 }
 

@@ -2,13 +2,17 @@
 // count, so the same command resumes.
 #include <functional>
 
-#include "harness/analysis/archive/proof.h"
 #include "harness/analysis/assess/plan.h"
+#include "harness/analysis/compare/sides.h"
+#include "harness/analysis/table/folders.h"
+#include "harness/analysis/table/read_rows.h"
+#include "harness/analysis/table/select.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/launch/scenario_check.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/plan/downtime.h"
 #include "harness/commands/plan/twin.h"
+#include "harness/commands/run/run_missing.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/pods_runbook.h"
@@ -22,26 +26,17 @@ namespace fs = std::filesystem;
 constexpr Nanos kTwinFitMax = std::chrono::minutes(3);
 constexpr const char* kLeftBroken = "left-broken";
 
-using AssessedRuns = std::vector<AssessedRun>;
-
-AssessedRuns runs_named(AssessedRuns runs, const std::vector<std::string>& scenarios, bool wanted) {
-  std::erase_if(runs, [&](const AssessedRun& run) {
-    return contains(scenarios, run.run.report.scenario) != wanted;
-  });
-  return runs;
+Rows runs_named(const Rows& runs, const std::vector<std::string>& scenarios, bool wanted) {
+  return where(runs, [&](const Row& run) { return contains(scenarios, run->scenario) == wanted; });
 }
 
-Result<AssessedRuns> runs_in(const fs::path& folder) {
-  std::vector<fs::path> folders{folder, folder / kLeftBroken};
-  std::erase_if(folders, std::not_fn(is_folder_of_runs));
-  if (folders.empty()) return AssessedRuns();
-  ERNSTFALL_TRY(AssessedRuns runs, read_assessed(folders, catalogue()));
+Result<Rows> runs_in(const fs::path& folder) {
+  ERNSTFALL_TRY(
+      const Rows runs,
+      read_rows(where(std::vector{folder, folder / kLeftBroken}, is_folder_of_runs), catalogue()));
+  ERNSTFALL_CHECK(check_sides_differ({runs}, {}));
   // One that was interrupted says nothing about a twin that has been reset since.
-  std::erase_if(runs, [](const AssessedRun& run) {
-    std::error_code ec;
-    return !fs::exists(fs::path(run.run.folder) / "measured", ec);
-  });
-  return runs;
+  return where(runs, [](const Row& run) { return !file_stamp(run->folder + "/measured").empty(); });
 }
 
 class Measuring {
@@ -60,7 +55,7 @@ class Measuring {
     }
     if (!report_.is_whole) return {};
     ERNSTFALL_TRY(const std::vector<std::string> scenarios, of_an_assessment());
-    ERNSTFALL_TRY(const AssessedRuns runs, measure("all changes", scenarios, false));
+    ERNSTFALL_TRY(const Rows runs, measure("all changes", scenarios, false));
     ERNSTFALL_TRY(report_.end, assess(runs));
     // It is of the twin after the last step, so it says more than that step's own runs.
     for (PlanStep& planned : report_.steps)
@@ -83,7 +78,7 @@ class Measuring {
         for (const std::string& scenario : planned.step.remedy.proven_by)
           add_once(scenarios, scenario);
     ERNSTFALL_TRY(newest_, measure("as it is", scenarios, false));
-    if (!newest_.empty()) report_.twin_versions = newest_.back().run.report.versions;
+    if (!newest_.empty()) report_.twin_versions = newest_.back()->versions;
     if (report_.is_whole) {
       ERNSTFALL_TRY(report_.start, assess(newest_));
     }
@@ -106,7 +101,7 @@ class Measuring {
     std::vector<std::string> scenarios = remedy.proven_by;
     if (report_.is_whole)
       for (const std::string& scenario : remedy.also_changes) add_once(scenarios, scenario);
-    const Result<AssessedRuns> runs = measure(remedy.name, scenarios, true, watched);
+    const Result<Rows> runs = measure(remedy.name, scenarios, true, watched);
     if (stop_.stop_requested()) return fail(Errc::cancelled, "stopped; the same command resumes");
     // What went wrong before this step began is not its fault.
     if (!runs && !twin_.has_begun_last()) return tl::unexpected(runs.error());
@@ -118,7 +113,7 @@ class Measuring {
       planned.detail = to_string(runs.error());
     }
     fmt::print(stderr, "plan: {}: {}\n", remedy.name,
-               with_note(step_state_name(planned.state), planned.detail).english());
+               with_note(name_of(planned.state), planned.detail).english());
     if (!planned.is_recommended()) {
       twin_.drop_last();
       last_step_ = before;
@@ -132,7 +127,7 @@ class Measuring {
     return {};
   }
 
-  Result<Assessment> assess(const AssessedRuns& runs) const {
+  Result<Assessment> assess(const Rows& runs) const {
     AssessSettings settings{report_.target_ms, subject_.cluster.year.value_or(YearConfig()),
                             report_.journals};
     // The twin has the same nodes in the same order, but may have had to rename them.
@@ -166,7 +161,7 @@ class Measuring {
 
   // A run that has left the twin broken still counts, but would refuse every later one in its
   // folder, although a reset has mended the twin.
-  Result<AssessedRuns> runs_so_far(const std::vector<Scenario>& scenarios) {
+  Result<Rows> runs_so_far(const std::vector<Scenario>& scenarios) {
     for (fs::path run; !(run = find_unhealed_run(folder(), twin_.cluster().name)).empty();) {
       ERNSTFALL_CHECK(make_directories(folder() / kLeftBroken));
       std::error_code ec;
@@ -174,55 +169,73 @@ class Measuring {
       if (ec) return fail_at(Errc::io, run.string(), "cannot be moved: {}", ec.message());
       twin_.distrust();
     }
-    ERNSTFALL_TRY(AssessedRuns runs, runs_in(folder()));
-    std::erase_if(runs, [&scenarios](const AssessedRun& one) {
-      const Scenario* now = find_by(scenarios, &Scenario::name, one.run.report.scenario);
-      return now != nullptr && !SameScenario(*now)(now->name, one.run.environment);
+    ERNSTFALL_TRY(Rows runs, runs_in(folder()));
+    std::erase_if(runs, [&scenarios](const Row& one) {
+      const Scenario* now = find_by(scenarios, &Scenario::name, one->scenario);
+      return now != nullptr && !is_made_of(*one, *now);
     });
     return runs;
   }
 
   // Skips scenarios that do not fit the twin.
-  Result<AssessedRuns> measure(const std::string& what, const std::vector<std::string>& names,
-                               bool ends_at_harm, const PlanTwin::Around& around_last = {}) {
+  Result<Rows> measure(const std::string& what, const std::vector<std::string>& names,
+                       bool ends_at_harm, const PlanTwin::Around& around_last = {}) {
     ERNSTFALL_TRY(const std::vector<Scenario> scenarios, fitting());
-    ERNSTFALL_TRY(AssessedRuns runs, runs_so_far(scenarios));
-    const auto any = [&runs](const auto& holds) { return std::ranges::any_of(runs, holds); };
-    for (std::size_t i = 0; i < names.size(); ++i) {
-      const Scenario* scenario = find_by(scenarios, &Scenario::name, names[i]);
-      if (ends_at_harm && any([](const AssessedRun& run) { return figures_of(run).is_harmful; }))
-        break;
-      if (scenario == nullptr || any([&](const AssessedRun& run) {
-            return run.run.report.scenario == names[i] && !left_out_of_assessment(run.run);
-          }))
-        continue;
-      ERNSTFALL_CHECK(twin_.catch_up(stop_, around_last));
-      fmt::print(stderr, "plan: {}: run {} of {}: {}\n", what, i + 1, names.size(), names[i]);
-      ERNSTFALL_CHECK(run_when_fit(*scenario));
-      ERNSTFALL_TRY(runs, runs_so_far(scenarios));
-    }
-    return runs_named(runs, names, true);
-  }
-
-  Status run_when_fit(const Scenario& scenario) {
     RunRequest request;
     request.world = request_.world;
     request.runs = folder().string();
     request.output.language = request_.output.language;
-    const Cluster cluster = twin_.cluster();
-    const Deadline deadline = Deadline::after(kTwinFitMax);
-    const auto attempt = [&]() -> Result<MadeRun> {
-      ERNSTFALL_CHECK(twin_.prepare_run(stop_));
-      return run_once(cluster, scenario, request, stop_);
+    Cluster cluster;
+    std::size_t at = 0;
+    const auto next = [&]() -> Result<const Scenario*> {
+      ERNSTFALL_TRY(const Rows runs, runs_so_far(scenarios));
+      const auto is_harmful = [](const Row& run) { return figures_of(run).is_harmful; };
+      if (ends_at_harm && std::ranges::any_of(runs, is_harmful)) return nullptr;
+      const Rows done = counted(runs, CountedFor::assessment);
+      for (; at < names.size(); ++at) {
+        const Scenario* scenario = find_by(scenarios, &Scenario::name, names[at]);
+        if (scenario == nullptr || contains(done, &RunRow::scenario, names[at])) continue;
+        ERNSTFALL_CHECK(
+            prepare(fmt::format("{}: run {} of {}: {}", what, at + 1, names.size(), names[at]),
+                    around_last));
+        cluster = twin_.cluster();
+        return scenario;
+      }
+      return nullptr;
     };
-    Result<MadeRun> made = attempt();
-    while (!made && exit_code_for(made.error()) == ExitCode::unreachable && !deadline.expired() &&
-           sleep_until(Deadline::after(std::chrono::seconds(5)), stop_))
-      made = attempt();
+    const auto take = [&](const Scenario& /*scenario*/, const Result<MadeRun>& made) -> Status {
+      if (stop_.stop_requested() || (!made && may_try_again(made.error()))) return {};
+      fit_by_.reset();
+      ERNSTFALL_CHECK(made);
+      ++at;
+      if (made->loaded.report.verdict == RunVerdict::dirty || made->found) twin_.distrust();
+      return write_file_atomic(made->folder / "measured", "");
+    };
+    // Unlike a real cluster, a staging copy that is left dirty is reset before the next run.
+    Result<bool> is_clean = false;
+    while (is_clean == false) is_clean = run_missing(cluster, request, {next, take}, stop_);
+    fit_by_.reset();
     if (stop_.stop_requested()) return fail(Errc::cancelled, "stopped; the same command resumes");
-    ERNSTFALL_CHECK(made);
-    if (made->loaded.report.verdict == RunVerdict::dirty || made->found) twin_.distrust();
-    return write_file_atomic(made->folder / "measured", "");
+    ERNSTFALL_CHECK(is_clean);
+    ERNSTFALL_TRY(const Rows runs, runs_so_far(scenarios));
+    return runs_named(runs, names, true);
+  }
+
+  Status prepare(const std::string& run, const PlanTwin::Around& around_last) {
+    if (!fit_by_) {
+      ERNSTFALL_CHECK(twin_.catch_up(stop_, around_last));
+      fmt::print(stderr, "plan: {}\n", run);
+      fit_by_ = Deadline::after(kTwinFitMax);
+    }
+    Status prepared = twin_.prepare_run(stop_);
+    while (!prepared && may_try_again(prepared.error())) prepared = twin_.prepare_run(stop_);
+    return prepared;
+  }
+
+  // Waits a little if so.
+  bool may_try_again(const Error& error) const {
+    return exit_code_for(error) == ExitCode::unreachable && fit_by_ && !fit_by_->expired() &&
+           sleep_until(Deadline::after(std::chrono::seconds(5)), stop_);
   }
 
   const PlanRequest& request_;
@@ -230,8 +243,9 @@ class Measuring {
   PlanReport& report_;
   PlanTwin& twin_;
   const std::stop_token stop_ = stop_on_signals();
+  std::optional<Deadline> fit_by_;  // for the run that is about to begin
   std::string last_step_ = "as-it-is";
-  AssessedRuns newest_;  // of each scenario, from the last step that measured it
+  Rows newest_;  // of each scenario, from the last step that measured it
 };
 
 }  // namespace

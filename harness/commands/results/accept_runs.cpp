@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "harness/analysis/archive/load.h"
 #include "harness/analysis/run/to_accept.h"
+#include "harness/analysis/table/load.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/output.h"
 #include "harness/foundation/core/clock.h"

@@ -1,6 +1,8 @@
 // compare_folders: reads both sides, and compares their runs and their searches.
 #include "harness/commands/results/compare_folders.h"
 
+#include "harness/analysis/table/folders.h"
+#include "harness/analysis/table/read_rows.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/foundation/core/text.h"
 
@@ -28,7 +30,7 @@ Result<ComparedSide> read_both_kinds(const std::vector<std::string>& names) {
     ERNSTFALL_TRY(ComparedThreshold threshold, read_threshold(name, catalogue()));
     side.thresholds.push_back(std::move(threshold));
   }
-  ERNSTFALL_TRY(side.runs, read_runs(others, catalogue()));
+  ERNSTFALL_TRY(side.runs, read_rows(others, catalogue()));
   return side;
 }
 

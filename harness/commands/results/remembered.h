@@ -6,7 +6,6 @@
 
 #include "harness/analysis/trend/trend.h"
 #include "harness/foundation/lang/language.h"
-#include "reports/memory/memory.h"
 
 namespace ernstfall {
 
@@ -15,15 +14,14 @@ inline constexpr const char* kAssessmentFolder = "assessment";
 
 // Problems with the memory file are printed as warnings.
 Result<Memory> open_memory(const std::filesystem::path& runs);
-// Includes the runs of an assessment next to `runs`.
-Result<Remembered> recall(const std::filesystem::path& runs, const std::string& cluster);
+// Includes the runs of an assessment: in `assessment`, or else in its default folder.
+Result<RunTable> recall(const std::filesystem::path& runs, const std::string& cluster,
+                        std::filesystem::path assessment = {});
+// For estimates, which can do without. A problem is printed as a warning.
+std::vector<RunSummary> past_runs(const std::filesystem::path& runs, const std::string& cluster);
 
-Result<TrendReport> trend_in(Memory& memory, const std::filesystem::path& runs,
-                             const std::string& cluster);
+// RUNS/trend-CLUSTER.html, whole or not at all; returns its path.
 Result<std::filesystem::path> write_trend_page(const std::filesystem::path& runs,
                                                const TrendReport& trend, Language language);
-// RUNS/trend-CLUSTER.html, whole or not at all; returns its path.
-Result<std::filesystem::path> write_trend(const std::filesystem::path& runs,
-                                          const std::string& cluster, Language language);
 
 }  // namespace ernstfall

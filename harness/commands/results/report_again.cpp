@@ -1,14 +1,15 @@
 // report_again: tells runs, suites and folders of runs apart.
 #include "harness/commands/results/report_again.h"
 
-#include "harness/analysis/archive/load.h"
-#include "harness/analysis/archive/overview/overview.h"
 #include "harness/analysis/compare/compare_results.h"
+#include "harness/analysis/night/night.h"
+#include "harness/analysis/overview/overview.h"
 #include "harness/analysis/suite/suite_report.h"
+#include "harness/analysis/table/folders.h"
+#include "harness/analysis/table/load.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/json.h"
-#include "reports/json/night.h"
 
 namespace ernstfall {
 namespace {
@@ -54,19 +55,19 @@ Status report_run(const fs::path& folder, const Output& output) {
 Status report_again(const ReportRequest& arguments) {
   const std::vector<fs::path> paths(arguments.runs.begin(), arguments.runs.end());
   if (paths.size() > 1 || is_folder_of_runs(paths.front())) {
-    ERNSTFALL_TRY(const OverviewInput input, read_overview(paths, catalogue()));
+    ERNSTFALL_TRY(const Overview overview, read_overview(paths, catalogue()));
     fs::path folder = arguments.folder;
     if (folder.empty()) folder = paths.size() == 1 ? paths.front() : "overview";
-    return report_many(overview_of(input, catalogue()), folder, "overview", arguments.output);
+    return report_many(overview, folder, "overview", arguments.output);
   }
   if (!arguments.folder.empty())
     return fail(Errc::usage, "--output: only for several runs; a run's report goes in its folder");
   ERNSTFALL_TRY(const fs::path folder, run_folder_of(paths.front()));
-  if (const auto text = read_file(folder / kNightFile)) {
+  if (fs::exists(folder / kNightFile)) {
     if (arguments.output.format == "junit") return fail(Errc::usage, kJunitIsForRuns);
     // Its file is the record of what was notified, so it is not written again.
-    ERNSTFALL_TRY(const NightReport night, parse_night(*text, folder));
-    arguments.output.print(night);
+    ERNSTFALL_TRY(const Json night, read_json(folder / kNightFile));
+    arguments.output.print(night_from(night, folder));
     return {};
   }
   if (!is_suite_folder(folder)) return report_run(folder, arguments.output);

@@ -30,15 +30,16 @@ Result<std::vector<std::string>> clusters_asked_for(const TrendRequest& argument
 
 Status show_trends(const TrendRequest& arguments) {
   std::error_code ec;
-  if (!fs::is_directory(arguments.runs, ec))
+  if (!std::filesystem::is_directory(arguments.runs, ec))
     return fail_at(Errc::usage, arguments.runs, "no such folder");
   ERNSTFALL_TRY(Memory memory, open_memory(arguments.runs));
   ERNSTFALL_TRY(const std::vector<std::string> names, clusters_asked_for(arguments, memory));
   for (const std::string& name : names) {
-    ERNSTFALL_TRY(const TrendReport trend, trend_in(memory, arguments.runs, name));
+    ERNSTFALL_TRY(const RunTable past, recall(arguments.runs, name));
+    const TrendReport trend = trend_of(past, format_utc(wall_now()));
     arguments.output.print(trend);
     if (!arguments.writes_page()) continue;
-    ERNSTFALL_TRY(const fs::path page,
+    ERNSTFALL_TRY(const std::filesystem::path page,
                   write_trend_page(arguments.runs, trend, arguments.output.language));
     fmt::print(stderr, "{}\n", page.string());
   }

@@ -3,12 +3,13 @@
 
 #include <algorithm>
 
-#include "harness/analysis/archive/cost/price_list.h"
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/check/restart_guard.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/launch/console_progress.h"
 #include "harness/commands/night/night_tell.h"
+#include "harness/commands/results/remembered.h"
 #include "harness/execution/run/guards/expected_targets.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/foundation/core/files.h"
@@ -38,7 +39,7 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   made.cuts_power_on_copy = cuts_power_on_copy;
   made.rehearser = make_rehearser(rehearsal);
   made.outage_left = outage_left;
-  made.earlier = PriceList(runs, on).earlier(scenario.name);
+  made.earlier = earlier_runs(past != nullptr ? *past : past_runs(runs, on.name), scenario.name);
   made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
     return tell_emergency(on, folder, why, language);
   };
@@ -99,7 +100,7 @@ Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
   ERNSTFALL_TRY(LoadedRun loaded, load_run(outcome.folder, catalogue()));
   // A full disk must not keep the result from whoever waits for it.
   warn_on(write_reports(outcome.folder, loaded.report, loaded.history, request.output.language));
-  MadeRun made{outcome.folder, std::move(loaded)};
+  MadeRun made{outcome.folder, std::move(loaded), read_summary(outcome.folder)};
   if (!is_worse_than_before(made.loaded.report) || stop.stop_requested()) return made;
   progress->phase("check", "what is wrong with the cluster now");
   if (auto found = check_until_fit(cluster, {}, {}, stop, *request.world)) {

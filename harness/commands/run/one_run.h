@@ -6,8 +6,8 @@
 #include <optional>
 #include <stop_token>
 
-#include "harness/analysis/archive/load.h"
 #include "harness/analysis/check/lint.h"
+#include "harness/analysis/table/load.h"
 #include "harness/commands/launch/cluster_option.h"
 #include "harness/commands/output.h"
 #include "harness/execution/rehearsal/rehearser.h"
@@ -27,7 +27,8 @@ struct RunRequest {
   bool cuts_power_on_copy = false;
   bool is_unattended = false;  // nobody watches the run, as in a nightly run
   RehearsalOptions rehearsal;
-  std::optional<Nanos> outage_left;  // of a night's budget
+  std::optional<Nanos> outage_left;         // of a night's budget
+  std::vector<RunSummary>* past = nullptr;  // the cluster's runs; none: each run reads them
   Output output;
 
   RunOptions options(const Cluster& on, const Scenario& scenario) const;  // `on` must outlive them
@@ -47,6 +48,7 @@ Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
 struct MadeRun {
   std::filesystem::path folder;
   LoadedRun loaded;
+  Result<RunSummary> summary;  // an error if its result could not be stored
   // The result of `check` if the run left the cluster worse off; also written to check.html.
   std::optional<LintReport> found = {};
 };

@@ -3,13 +3,14 @@
 
 #include <fmt/core.h>
 
-#include "harness/analysis/archive/cost/price_list.h"
 #include "harness/analysis/limits/ranges.h"
 #include "harness/analysis/limits/read_nodes.h"
 #include "harness/analysis/suite/suite_report.h"
 #include "harness/analysis/suite/trial.h"
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/launch/console_progress.h"
+#include "harness/commands/results/remembered.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/guards/in_progress.h"
 #include "harness/execution/run/run_folder.h"
@@ -66,7 +67,7 @@ Result<SuiteRun> run_in_suite(const Cluster& cluster, const Scenario& once,
   run.folder = outcome->folder.filename().string();
   ERNSTFALL_TRY(const LoadedRun loaded, load_run(outcome->folder, catalogue()));
   ERNSTFALL_CHECK(write_reports(outcome->folder, loaded.report, loaded.history, language));
-  const Trial trial = judge_trial(loaded.report, loaded.history, threshold);
+  const Trial trial = judge_trial(row_of(loaded.report, loaded.history), threshold);
   run.outcome = trial.outcome;
   run.why = trial.why;
   run.dirty = loaded.report.verdict == RunVerdict::dirty;
@@ -103,7 +104,8 @@ Result<std::string> suite_price(const Cluster& cluster, const Scenario& scenario
   if (const auto& load = scenario.household)
     text += "\nwith " + files_text(load->up_to, load->bytes_of(load->up_to)).english();
   ERNSTFALL_TRY(const WholePrice price,
-                whole_price(scenario, PriceList(request.runs, cluster).of(scenario)));
+                whole_price(scenario, estimate_impact(scenario, cluster,
+                                                      past_runs(request.runs, cluster.name))));
   return text + "\nin all: " + price.words();
 }
 

@@ -275,6 +275,10 @@ bool JournalState::owes_nothing() const {
   return !has_open_undo() && !is_watched() && !files_left && lock_owner.empty();
 }
 
+std::string journal_stamp(const std::filesystem::path& run_folder) {
+  return file_stamp(journal_path(run_folder)) + " " + file_stamp(copy_path(run_folder));
+}
+
 Result<JournalState> read_journal(const std::filesystem::path& run_folder) {
   Result<FoldedFile> original = fold_file(journal_path(run_folder));
   Result<FoldedFile> copy = fold_file(copy_path(run_folder));

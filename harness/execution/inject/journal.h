@@ -136,6 +136,8 @@ struct JournalState {
 
 // No journal is an empty one. Damaged lines are skipped, because the others may switch a node on.
 Result<JournalState> read_journal(const std::filesystem::path& run_folder);
+// It changes whenever what read_journal() reads does.
+std::string journal_stamp(const std::filesystem::path& run_folder);
 
 constexpr auto enum_names(UndoEntry::Stage) {
   return std::array{"fault", "restore", "residue"};

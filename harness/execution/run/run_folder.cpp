@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "harness/execution/inject/journal.h"
 #include "harness/foundation/core/hash.h"
@@ -91,30 +92,69 @@ std::string cluster_of(const fs::path& run, const JournalState& state) {
   return text_of(read_json(run / "meta.json").value_or(Json()), "cluster");
 }
 
-void add_runs(const fs::path& root, const std::string& cluster, bool watched_too,
-              std::vector<fs::path>& runs) {
-  std::error_code ec;
-  for (const fs::directory_entry& entry : fs::directory_iterator(root, ec)) {
-    if (entry.is_symlink() || !entry.is_directory()) continue;
-    if (is_suite_folder(entry.path())) {
-      add_runs(entry.path(), cluster, watched_too, runs);
-      continue;
-    }
-    const auto state = read_journal(entry.path());
-    if (!state) continue;
-    const bool died_damaged = !state->damaged_lines.empty() && !state->lock_owner.empty();
-    if ((state->has_open_undo() || died_damaged || (watched_too && state->is_watched())) &&
-        cluster_of(entry.path(), *state) == cluster)
-      runs.push_back(entry.path());
+// Parsing years of journals before each run takes minutes. So a file lists those that owed nothing,
+// each with its stamps: a journal that has changed since is parsed again.
+constexpr const char* kSettledFile = "settled-runs";
+constexpr std::size_t kParsedBeforeListing = 50;
+
+class OwingRuns {
+ public:
+  OwingRuns(const fs::path& root, const std::string& cluster, bool watched_too)
+      : root_(root), cluster_(cluster), watched_too_(watched_too) {}
+
+  std::vector<fs::path> find() && {
+    const std::vector<std::string> lines =
+        split(read_file(root_ / kSettledFile).value_or(""), '\n');
+    listed_ = {lines.begin(), lines.end()};
+    look_in(root_, {});
+    if (newly_settled_ >= kParsedBeforeListing)
+      static_cast<void>(write_file_atomic(root_ / kSettledFile, settled_));
+    return std::move(owing_);
   }
-}
+
+ private:
+  void look_in(const fs::path& folder, const std::string& prefix) {
+    std::error_code ec;
+    for (const fs::directory_entry& entry : fs::directory_iterator(folder, ec)) {
+      if (entry.is_symlink() || !entry.is_directory()) continue;
+      const std::string name = prefix + entry.path().filename().string();
+      if (is_suite_folder(entry.path()))
+        look_in(entry.path(), name + "/");
+      else
+        look_at(entry.path(), journal_stamp(entry.path()) + " " + name);
+    }
+  }
+
+  void look_at(const fs::path& run, const std::string& line) {
+    if (!listed_.contains(line)) {
+      const auto state = read_journal(run);
+      if (!state) return;
+      const bool died_damaged = !state->damaged_lines.empty() && !state->lock_owner.empty();
+      const bool is_unhealed = state->has_open_undo() || died_damaged;
+      if (is_unhealed || state->is_watched()) {
+        if ((is_unhealed || watched_too_) && cluster_of(run, *state) == cluster_)
+          owing_.push_back(run);
+        return;
+      }
+      if (!state->ended) return;
+      ++newly_settled_;
+    }
+    settled_ += line + "\n";
+  }
+
+  const fs::path& root_;
+  const std::string& cluster_;
+  bool watched_too_;
+  std::set<std::string> listed_;
+  std::string settled_;
+  std::size_t newly_settled_ = 0;
+  std::vector<fs::path> owing_;
+};
 
 std::vector<fs::path> find_runs(const fs::path& runs_root, const std::string& cluster,
                                 bool watched_too) {
   const fs::path root = fs::absolute(runs_root);
-  std::vector<fs::path> runs;
-  add_runs(is_suite_folder(root) ? root.parent_path() : root, cluster, watched_too, runs);
-  return runs;
+  return OwingRuns(is_suite_folder(root) ? root.parent_path() : root, cluster, watched_too).find();
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/foundation/core/json_fwd.h"
 #include "harness/foundation/drbd/resync.h"
 #include "harness/input/scenario/scenario.h"
 
@@ -23,6 +24,7 @@ struct CrashCost {
   std::string resource;
   CrashResync resync;
 };
+void json_fields(JsonFields& fields, CrashCost& cost);
 
 struct EarlierRuns {
   // The longest of the scenario's latest runs.
@@ -67,6 +69,5 @@ std::vector<std::string> describe_price(const Price& price);  // line by line
 std::string one_copy_words(const Price& price);               // "45 s to 75 min"
 
 nlohmann::json price_to_json(const Price& price);
-std::vector<CrashCost> crash_costs_from(const nlohmann::json& price);
 
 }  // namespace ernstfall

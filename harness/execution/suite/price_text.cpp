@@ -29,17 +29,6 @@ std::string line_words(const Price& price) {
   return fmt::format("{} {} ({})", what, join(price.resources, ", "), time);
 }
 
-void crash_cost_fields(JsonFields& fields, CrashCost& cost) {
-  fields("node", cost.node);
-  fields("resource", cost.resource);
-  fields("bytes", cost.resync.bytes);
-  fields("by_checksums", cost.resync.by_checksums);
-  if (fields.input() != nullptr)
-    fields("max_bytes_per_s", cost.resync.max_bytes_per_s);
-  else
-    fields("max_bytes_per_s", static_cast<std::int64_t>(cost.resync.max_bytes_per_s));
-}
-
 void price_fields(JsonFields& fields, const Price& price) {
   fields.ms("outage_ms", price.earlier.outage);
   fields.ms("one_copy_min_ms", price.one_copy_min);
@@ -48,7 +37,7 @@ void price_fields(JsonFields& fields, const Price& price) {
   fields("line_bytes", price.line_bytes);
   fields("loses_unflushed_writes", price.loses_unflushed_writes);
   fields("side_effects", price.side_effects);
-  fields("crash_resyncs", price.crash_costs, crash_cost_fields);
+  fields("crash_resyncs", price.crash_costs);
 }
 
 }  // namespace
@@ -81,8 +70,15 @@ nlohmann::json price_to_json(const Price& price) {
   return json_of(price, price_fields);
 }
 
-std::vector<CrashCost> crash_costs_from(const nlohmann::json& price) {
-  return json_as<std::vector<CrashCost>>(json_at(price, {"crash_resyncs"}), crash_cost_fields);
+void json_fields(JsonFields& fields, CrashCost& cost) {
+  fields("node", cost.node);
+  fields("resource", cost.resource);
+  fields("bytes", cost.resync.bytes);
+  fields("by_checksums", cost.resync.by_checksums);
+  if (fields.input() != nullptr)
+    fields("max_bytes_per_s", cost.resync.max_bytes_per_s);
+  else
+    fields("max_bytes_per_s", static_cast<std::int64_t>(cost.resync.max_bytes_per_s));
 }
 
 }  // namespace ernstfall

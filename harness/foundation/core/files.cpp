@@ -127,6 +127,14 @@ std::string errno_text(int number) {
   return std::generic_category().message(number);
 }
 
+std::string file_stamp(const std::filesystem::path& path) {
+  std::error_code ec;
+  const auto size = std::filesystem::file_size(path, ec);
+  if (ec) return {};
+  const auto written = std::filesystem::last_write_time(path, ec).time_since_epoch().count();
+  return std::to_string(written) + " " + std::to_string(size);
+}
+
 Status write_durably(const Fd& fd, const std::filesystem::path& path, std::string_view bytes) {
   while (!bytes.empty()) {
     const ssize_t put = ::write(fd.get(), bytes.data(), bytes.size());

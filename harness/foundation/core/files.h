@@ -14,6 +14,8 @@ constexpr std::uint64_t kDefaultMaxFileBytes = 64ULL << 20;
 
 Result<std::string> read_file(const std::filesystem::path& path,
                               std::uint64_t max_bytes = kDefaultMaxFileBytes);
+// Its time and size, which change when it is written. Empty: there is no such file.
+std::string file_stamp(const std::filesystem::path& path);
 // Temporary file in the same folder, fsync, rename, fsync of the folder.
 Status write_file_atomic(const std::filesystem::path& path, std::string_view content,
                          unsigned mode = 0644);

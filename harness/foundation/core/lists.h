@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <vector>
 
 namespace ernstfall {
@@ -31,6 +32,32 @@ bool contains(const List& list, Member member, const Value& value) {
 template <typename List, typename Value>
 void add_once(List& list, const Value& value) {
   if (!contains(list, value)) list.emplace_back(value);
+}
+
+// The items for which `holds` is true, in their order.
+template <typename List, typename Holds>
+List where(const List& list, Holds holds) {
+  List some;
+  for (const auto& item : list)
+    if (std::invoke(holds, item)) some.push_back(item);
+  return some;
+}
+
+// The last `most` items for which `holds` is true, the last one first.
+template <typename Item, typename Holds>
+std::vector<const Item*> newest(const std::vector<Item>& list, std::size_t most, Holds holds) {
+  std::vector<const Item*> some;
+  for (auto item = list.rbegin(); item != list.rend() && some.size() < most; ++item)
+    if (std::invoke(holds, *item)) some.push_back(&*item);
+  return some;
+}
+
+// The items with each value of `member`, in their order.
+template <typename List, typename Member>
+auto group_by(const List& list, Member member) {
+  std::map<std::remove_cvref_t<decltype(std::invoke(member, list.front()))>, List> groups;
+  for (const auto& item : list) groups[std::invoke(member, item)].push_back(item);
+  return groups;
 }
 
 // The `member` of every item.

@@ -126,6 +126,10 @@ void message_field(JsonFields& fields, const std::string& key, Text& text) {
   fields(key + "_message", encode_message(text, fields.style()));
 }
 
+void optional_message_field(JsonFields& fields, const std::string& key, Text& text) {
+  if (fields.input() != nullptr || !text.empty()) message_field(fields, key, text);
+}
+
 // The English is kept for a version that no longer knows the message.
 OrderedJson text_to_json(const Text& text, JsonStyle style) {
   if (style == JsonStyle::published || text.empty()) return text.english();

@@ -16,6 +16,8 @@ Json put_message(const std::string& key, const Text& text, Json fields);
 Text message_at(const Json& fields, const std::string& key);
 // Both, in a description.
 void message_field(JsonFields& fields, const std::string& key, Text& text);
+// The same, but nothing is written for an empty one.
+void optional_message_field(JsonFields& fields, const std::string& key, Text& text);
 
 // A Text as one value of a description. A string is read as it is, in every language.
 OrderedJson text_to_json(const Text& text, JsonStyle style);

@@ -35,38 +35,38 @@ TEST(AssessReport, IsTheGoldenPage) {
 
 // A slot without an answer is no outage, and no proof that there was none.
 TEST(AssessReport, WhereNoOutageWasSeenItSaysHowLongOneCouldHaveBeen) {
-  std::vector<AssessedRun> runs = homelab_runs();
-  const auto served = std::find_if(runs.begin(), runs.end(), [](const AssessedRun& run) {
-    return !run.run.report.rto.outage_observed;
+  std::vector<MadeUpRun> runs = homelab_runs();
+  const auto served = std::find_if(runs.begin(), runs.end(), [](const MadeUpRun& run) {
+    return !run.report.rto.outage_observed;
   });
   ASSERT_NE(served, runs.end());
   EXPECT_THAT(render(assess(runs), {Format::markdown}), Not(HasSubstr("at most 414 ms")));
-  served->run.report.rto.upper_ms = 414;
+  served->report.rto.upper_ms = 414;
   EXPECT_THAT(render(assess(runs), {Format::markdown}), HasSubstr("| at most 414 ms |"));
 }
 
 // The sentence about how little no loss proves is only said where there was none, and of runs in
 // which it would have been seen.
 TEST(Assess, OnlyRunsWithAcknowledgedWritesCountAsLossless) {
-  std::vector<AssessedRun> runs = recovering_runs();
+  std::vector<MadeUpRun> runs = recovering_runs();
   const std::size_t all = runs.size();
   EXPECT_THAT(render(assess(runs), {Format::markdown}),
               HasSubstr("No loss in " + std::to_string(all) + " runs"));
-  runs[0].run.report.rpo.acknowledged = 0;
+  runs[0].report.rpo.acknowledged = 0;
   EXPECT_THAT(render(assess(runs), {Format::markdown}),
               HasSubstr("No loss in " + std::to_string(all - 1) + " runs"));
-  AssessedRun other = mocks::run_of(runs, "disk-prod");
-  other.run.folder = "runs/fill";
-  mocks::set_fault(other.run.report.faults.front(), "disk.fill");
-  other.run.report.rpo.lost = 3;
+  MadeUpRun other = mocks::run_of(runs, "disk-prod");
+  other.folder = "runs/fill";
+  mocks::set_fault(other.report.faults.front(), "disk.fill");
+  other.report.rpo.lost = 3;
   runs.push_back(other);
   EXPECT_THAT(render(assess(runs), {Format::markdown}), Not(HasSubstr("No loss in")));
 }
 
 TEST(Assess, NoSinglePointSeenIsNotSaidWithoutWhatWasNotTested) {
-  const std::vector<AssessedRun> all = recovering_runs();
+  const std::vector<MadeUpRun> all = recovering_runs();
   EXPECT_THAT(render(assess(all), {Format::markdown}), HasSubstr("None found."));
-  const std::vector<AssessedRun> few{all[0], all[1]};
+  const std::vector<MadeUpRun> few{all[0], all[1]};
   const Assessment a = assess(few);
   for (const std::string& text :
        {render(a, {Format::markdown}), render(a, {Format::html}), render(a)})
@@ -84,8 +84,8 @@ TEST(AssessReport, JsonHoldsEveryRuleWithItsEvidence) {
 }
 
 TEST(AssessReport, PageIsAccessibleAndLoadsNothing) {
-  std::vector<AssessedRun> runs = homelab_runs();
-  runs[0].run.report.scenario = "<script>alert(1)</script>";
+  std::vector<MadeUpRun> runs = homelab_runs();
+  runs[0].report.scenario = "<script>alert(1)</script>";
   const std::string html = render(assess(runs), {Format::html, Language::german});
   EXPECT_THAT(html, AllOf(HasSubstr("<html lang=\"de\">"), HasSubstr("<caption>"),
                           HasSubstr("<th scope=\"col\">"), HasSubstr("<th scope=\"row\">"),
@@ -96,7 +96,7 @@ TEST(AssessReport, PageIsAccessibleAndLoadsNothing) {
 // Nobody asks two faults at once for more than the data: a page that says `ha` must not show it red
 // without a word.
 TEST(AssessReport, APairThatWaitedForTheUndoIsNoFailure) {
-  std::vector<AssessedRun> runs = recovering_runs();
+  std::vector<MadeUpRun> runs = recovering_runs();
   mocks::outage(mocks::run_of(runs, "stale-takeover-prod-mirror"), RecoveredBy::undo, 80'000,
                 80'500);
   const Assessment a = assess(runs);
@@ -115,9 +115,9 @@ TEST(AssessReport, APairThatWaitedForTheUndoIsNoFailure) {
 // A quorum, and no way to fence: what is met has to be read, not counted.
 TEST(AssessReport, ConsoleNamesTheWayByWhichARuleIsMet) {
   const Assessment a = assess(recovering_runs());
-  ASSERT_EQ(state_of(a, AssessRule::fencing), RuleState::met);
-  const auto met = evidence_of(a, AssessRule::fencing, RuleState::met);
-  const auto not_met = evidence_of(a, AssessRule::fencing, RuleState::not_met);
+  ASSERT_EQ(state_of(a, AssessRule::fencing), Verdict::pass);
+  const auto met = evidence_of(a, AssessRule::fencing, Verdict::pass);
+  const auto not_met = evidence_of(a, AssessRule::fencing, Verdict::fail);
   ASSERT_FALSE(met.empty());
   ASSERT_FALSE(not_met.empty());
   const std::string text = render(a);

@@ -23,12 +23,12 @@ void expect_headline(Verdict rollback, bool all_users, const std::string& words)
   run.trial = trial;
   GateReport gate;
   gate.trial = trial;
-  gate.outcome = GateOutcome::open;
+  gate.outcome = Verdict::pass;
   for (const Document& page : {page_of(run, {}), page_of(gate, {})}) {
     EXPECT_EQ(page.finding.word.english(), words);
     EXPECT_EQ(page.finding.tone == Tone::good, rollback == Verdict::pass);
   }
-  gate.outcome = GateOutcome::shut;
+  gate.outcome = Verdict::fail;
   EXPECT_EQ(page_of(gate, {}).finding.word.english(), "STOP");
 }
 

@@ -27,8 +27,8 @@ TEST(Compare, IsTheGoldenPage) {
   Recovery slow;
   slow.promoted_ms *= 2.2;
   Sides sides = ten_each({}, slow, 7);
-  for (StoredRun& run : sides.candidate) run.environment["version: drbd@prod"] = "9.2.12";
-  for (StoredRun& run : sides.base) run.environment["version: drbd@prod"] = "9.2.10";
+  for (MadeUpRun& run : sides.candidate) run.environment["version: drbd@prod"] = "9.2.12";
+  for (MadeUpRun& run : sides.base) run.environment["version: drbd@prod"] = "9.2.10";
   sides.candidate[3].report.aborted = Msg::rec_stopped_by_user;
   ComparisonReport report = compare(sides);
   report.base = "runs/before";
@@ -70,7 +70,7 @@ TEST(Compare, ValuesAreShownWithTheirBounds) {
 
 TEST(Compare, TextOfNodesCannotBecomeMarkup) {
   Sides sides = ten_each({}, {});
-  for (StoredRun& run : sides.candidate)
+  for (MadeUpRun& run : sides.candidate)
     run.environment["version: x"] = "<script>alert(1)</script>|";
   const ComparisonReport report = compare(sides);
   EXPECT_THAT(render(report, {Format::html}), Not(HasSubstr("<script>alert")));
@@ -80,8 +80,8 @@ TEST(Compare, TextOfNodesCannotBecomeMarkup) {
 // Both sides with every kind of note: worse, not enough, left out, another test.
 TEST(CompareLanguage, EveryReportOfAComparisonCanBeSaidInGerman) {
   std::mt19937_64 random(3);
-  std::vector<StoredRun> base = mocks::recovery_runs({}, random, 6);
-  std::vector<StoredRun> candidate = mocks::recovery_runs(mocks::slower({}, 2), random, 6);
+  std::vector<MadeUpRun> base = mocks::recovery_runs({}, random, 6);
+  std::vector<MadeUpRun> candidate = mocks::recovery_runs(mocks::slower({}, 2), random, 6);
   candidate[0].report.aborted = Msg::rec_stopped_by_user;
   candidate[1].report.history_truncated = true;
   candidate[2].environment["scenario: faults.0.hold"] = "90s";
@@ -89,11 +89,11 @@ TEST(CompareLanguage, EveryReportOfAComparisonCanBeSaidInGerman) {
   for (const std::size_t few : {std::size_t{6}, std::size_t{1}, std::size_t{0}}) {
     base.resize(std::max<std::size_t>(few, 1));
     // Probes that ask too seldom, on both sides.
-    for (std::vector<StoredRun>* side : {&base, &candidate})
-      for (StoredRun& run : *side)
+    for (std::vector<MadeUpRun>* side : {&base, &candidate})
+      for (MadeUpRun& run : *side)
         if (few == 0 && run.report.rto.lower_ms && run.report.rto.upper_ms)
           *run.report.rto.upper_ms += 60'000;
-    ComparisonReport report = compare_runs(base, candidate, {});
+    ComparisonReport report = compare_runs(rows_of(base), rows_of(candidate), {});
     report.base = "runs/base";
     report.candidate = "runs/candidate";
     const auto all = [&report](Language language) {

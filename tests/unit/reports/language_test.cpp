@@ -81,13 +81,13 @@ std::vector<std::string> english_in(const std::string& text) {
 }
 
 TEST(Messages, GermanAssessmentHoldsNoEnglishSentence) {
-  const std::vector<AssessedRun> homelab = mocks::homelab_runs();
-  std::vector<AssessedRun> broken = mocks::recovering_runs();
-  broken[0].run.report.verdict = RunVerdict::inconclusive;
-  broken[1].run.report.rpo.lost = 3;
+  const std::vector<MadeUpRun> homelab = mocks::homelab_runs();
+  std::vector<MadeUpRun> broken = mocks::recovering_runs();
+  broken[0].report.verdict = RunVerdict::inconclusive;
+  broken[1].report.rpo.lost = 3;
   broken.erase(broken.begin() + 2);
   for (const auto& runs : {homelab, broken}) {
-    const auto assessment = assess_runs(runs, {30'000.0});
+    const auto assessment = assess_runs(rows_of(runs), {30'000.0});
     ASSERT_TRUE(assessment);
     // The search finds what it has to find.
     EXPECT_GE(english_in(render(*assessment, {Format::markdown})).size(), 20U);

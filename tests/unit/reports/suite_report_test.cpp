@@ -8,9 +8,9 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "harness/analysis/archive/load.h"
 #include "harness/analysis/compare/sides.h"
 #include "harness/analysis/compare/thresholds.h"
+#include "harness/analysis/table/load.h"
 #include "harness/execution/suite/levels.h"
 #include "harness/execution/suite/suite.h"
 #include "harness/foundation/core/files.h"
@@ -89,7 +89,7 @@ class SuiteFolders : public testing::Test {
       const auto loaded = load_run(folder_ / run.folder, suite_catalogue());
       EXPECT_TRUE(loaded) << to_string(loaded.error());
       if (!loaded) return tl::unexpected(loaded.error());
-      const Trial trial = judge_trial(loaded->report, loaded->history,
+      const Trial trial = judge_trial(row_of(loaded->report, loaded->history),
                                       scenario_.threshold ? &*scenario_.threshold : nullptr);
       run.outcome = trial.outcome;
       run.why = trial.why;
@@ -223,16 +223,16 @@ TEST_F(SuiteFolders, BrokenIsAlsoWhatGoesBeyondTheLimitsOfTheThreshold) {
   const auto run = load_run(folder_ / write_run(once, 60), suite_catalogue());
   ASSERT_TRUE(run) << to_string(run.error());
   Threshold limits = *scenario_.threshold;
-  EXPECT_EQ(judge_trial(run->report, run->history, &limits).outcome, TrialOutcome::held);
+  EXPECT_EQ(judge_trial(row_of(run->report, run->history), &limits).outcome, TrialOutcome::held);
   limits.error_rate_percent = 5;
-  const Trial rate = judge_trial(run->report, run->history, &limits);
+  const Trial rate = judge_trial(row_of(run->report, run->history), &limits);
   EXPECT_EQ(rate.outcome, TrialOutcome::broke);
   EXPECT_THAT(rate.why, HasSubstr("answers were bad; limit 5 %"));
   limits.error_rate_percent.reset();
   limits.latency = std::chrono::milliseconds(1);
-  EXPECT_THAT(judge_trial(run->report, run->history, &limits).why, HasSubstr("p99"));
+  EXPECT_THAT(judge_trial(row_of(run->report, run->history), &limits).why, HasSubstr("p99"));
   limits.latency = std::chrono::seconds(10);
-  EXPECT_EQ(judge_trial(run->report, run->history, &limits).outcome, TrialOutcome::held);
+  EXPECT_EQ(judge_trial(row_of(run->report, run->history), &limits).outcome, TrialOutcome::held);
 }
 
 TEST_F(SuiteFolders, WhatProvesNothingDoesNotCount) {
@@ -242,7 +242,7 @@ TEST_F(SuiteFolders, WhatProvesNothingDoesNotCount) {
   const auto judged = [&run](const std::function<void(RunReport&)>& plant) {
     RunReport report = run->report;
     plant(report);
-    return judge_trial(report, run->history, nullptr).outcome;
+    return judge_trial(row_of(report, run->history), nullptr).outcome;
   };
   EXPECT_EQ(judged([](RunReport&) {}), TrialOutcome::held);
   EXPECT_EQ(judged([](RunReport& r) { r.verdict = RunVerdict::dirty; }), TrialOutcome::unclear);
@@ -343,12 +343,12 @@ TEST_F(SuiteFolders, AThresholdCanBeReportedInGerman) {
 TEST_F(SuiteFolders, ASuiteIsASideOfAComparison) {
   begin(false);
   go([](double) { return 60; });
-  const auto side = read_runs({folder_}, suite_catalogue());
+  const auto side = read_rows({folder_}, suite_catalogue());
   ASSERT_TRUE(side) << to_string(side.error());
   EXPECT_THAT(*side, SizeIs(5));
-  for (const StoredRun& run : *side) {
-    EXPECT_EQ(run.problem, "");
-    EXPECT_EQ(run.report.scenario, "kill-prod");
+  for (const Row& run : *side) {
+    EXPECT_EQ(run->problem, "");
+    EXPECT_EQ(run->scenario, "kill-prod");
   }
 }
 
@@ -356,18 +356,18 @@ TEST_F(SuiteFolders, ASuiteIsASideOfAComparison) {
 TEST_F(SuiteFolders, RepeatsInAFolderOfRunsCountAndTrialsDoNot) {
   begin(false);
   go([](double) { return 60; });
-  const auto side = read_runs({root_.path()}, suite_catalogue());
+  const auto side = read_rows({root_.path()}, suite_catalogue());
   ASSERT_TRUE(side) << to_string(side.error());
   EXPECT_THAT(*side, SizeIs(5));
-  EXPECT_EQ(read_runs({root_.path(), folder_}, suite_catalogue()).error().code, Errc::usage);
+  EXPECT_EQ(read_rows({root_.path(), folder_}, suite_catalogue()).error().code, Errc::usage);
   // Of which kind it is nobody knows any more: its runs might be trials.
   ASSERT_TRUE(write_file_atomic(folder_ / "suite.jsonl", "{\n"));
-  EXPECT_FALSE(read_runs({root_.path()}, suite_catalogue()));
+  EXPECT_FALSE(read_rows({root_.path()}, suite_catalogue()));
 }
 
 TEST_F(SuiteFolders, ASearchIsComparedByItsLevelsNotByItsRuns) {
   begin(true);
-  EXPECT_EQ(read_runs({root_.path()}, suite_catalogue()).error().code, Errc::usage);
+  EXPECT_EQ(read_rows({root_.path()}, suite_catalogue()).error().code, Errc::usage);
   EXPECT_TRUE(folder_kind(folder_) == FolderKind::threshold);
   EXPECT_FALSE(folder_kind(root_.path()) == FolderKind::threshold);
   const auto up = [](double level) { return level < 40 ? 60 : 200; };
@@ -397,7 +397,7 @@ TEST_F(SuiteFolders, ASearchIsComparedByItsLevelsNotByItsRuns) {
   another.folder = root_.path().string();
   another.report.started_utc = "2026-11-24T03:12:05.123Z";
   EXPECT_TRUE(check_sides_differ({{}, {*search}}, {{}, {another}}));
-  EXPECT_EQ(report.outcome, CompareOutcome::no_regression) << report.scenarios.at(0).reasons.at(0);
+  EXPECT_EQ(report.outcome, Verdict::pass) << report.scenarios.at(0).reasons.at(0);
 }
 
 }  // namespace

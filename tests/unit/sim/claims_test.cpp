@@ -4,7 +4,7 @@
 
 #include <regex>
 
-#include "harness/analysis/archive/load.h"
+#include "harness/analysis/table/load.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/lists.h"

@@ -19,7 +19,7 @@ class Upgrades : public Simulation {
     };
   }
   // What it comes to, and how many faults it took.
-  std::pair<GateOutcome, int> gate(bool dry_run = false) {
+  std::pair<Verdict, int> gate(bool dry_run = false) {
     auto settings = request<GateSettings>();
     settings.dry_run = dry_run;
     faults = 0;
@@ -42,16 +42,16 @@ class Upgrades : public Simulation {
 TEST(SimulatedGate, StopsAnUpgradeThatSlowsRecoveryAndLetsTheNextOnePass) {
   in_simulated_time(1, [] {
     Upgrades home;
-    EXPECT_EQ(home.gate(true), std::pair(GateOutcome::unknown, 0));
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 0));
+    EXPECT_EQ(home.gate(true), std::pair(Verdict::unknown, 0));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 0));
     home.model.traits = {.service_start = 11s, .kernel = "6.2.0"};
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::shut, 5));
-    EXPECT_EQ(home.report.comparison.value().outcome, CompareOutcome::regression);
+    EXPECT_EQ(home.gate(), std::pair(Verdict::fail, 5));
+    EXPECT_EQ(home.report.comparison.value().outcome, Verdict::fail);
     EXPECT_THAT(pluck(home.report.plan.changes, &SettingChange::now),
                 ::testing::ElementsAre("6.2.0", "6.2.0", "6.2.0"));
     home.model.traits = {.kernel = "6.2.1"};
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
   });
 }
 
@@ -61,7 +61,7 @@ TEST(SimulatedGate, GoesOnWithoutAFaultFromWhichUsersCannotBeProtected) {
     home.cluster.guards.lose_unflushed_writes = false;
     home.cluster.takeover_after = 20s;
     home.others = {home.scenario("partition-prod-from-mirror")};
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
     EXPECT_THAT(pluck(home.report.plan.scenarios, &GateScenario::name),
                 ::testing::ElementsAre("kill-service"));
   });
@@ -71,24 +71,24 @@ TEST(SimulatedGate, TouchesNoClusterThatIsUnknownOrLacksANode) {
   in_simulated_time(1, [] {
     Upgrades home;
     home.cluster.ignored.clear();
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::unknown, 0));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::unknown, 0));
     home.model.power(home.model.mirror, false);
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::shut, 0));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::fail, 0));
   });
 }
 
 TEST(SimulatedGate, CountsNoRunOfAScenarioThatHasChangedSince) {
   in_simulated_time(1, [] {
     Upgrades home;
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
     home.gated.faults.front().hold += 6s;
-    EXPECT_EQ(home.gate(true), std::pair(GateOutcome::unknown, 0));
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    EXPECT_EQ(home.gate(true), std::pair(Verdict::unknown, 0));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
     home.model.traits.kernel = "6.2.0";
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
     home.model.traits.kernel = "6.2.1";
     home.gated.faults.front().hold += 6s;
-    EXPECT_EQ(home.gate(), std::pair(GateOutcome::unknown, 5))
+    EXPECT_EQ(home.gate(), std::pair(Verdict::unknown, 5))
         << "the change must not hide the upgrade";
   });
 }

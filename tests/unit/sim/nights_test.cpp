@@ -7,7 +7,7 @@
 #include "harness/commands/night/night_run.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/foundation/core/lists.h"
-#include "reports/json/night.h"
+#include "reports/json/night_metrics.h"
 #include "reports/pages/night_words.h"
 #include "reports/render.h"
 #include "tests/sim/simulation.h"
@@ -73,9 +73,9 @@ TEST(SimulatedNights, ALongerOutageIsToldWithItsCauseAndAFlakyServiceIsNot) {
     EXPECT_THAT(first_told,
                 ElementsAre(::testing::Pair(
                     "block-drbd", ::testing::AllOf(::testing::Ge(21), ::testing::Le(26)))));
-    const Remembered known = recall(nights.runs, "home").value();
+    const RunTable known = recall(nights.runs, "home").value();
     const auto trend = nlohmann::json::parse(
-        render_json(trend_of("home", known.runs, known.nights, {}, format_utc(wall_now()))));
+        render_json(trend_of({"home", known.runs, known.nights, {}}, format_utc(wall_now()))));
     EXPECT_THAT(trend["missing_nights"], IsEmpty());
     for (const auto& one : trend["scenarios"]) {
       ASSERT_THAT(one["shifts"], SizeIs(one["scenario"] == "block-drbd" ? 1 : 0));
@@ -104,7 +104,7 @@ TEST(SimulatedNights, HeadroomThatRunsOutIsToldOnceAndLeavesTheOutcomeAlone) {
       EXPECT_EQ(night.outcome, NightOutcome::good);
       told.push_back(is_told(owner, "owner", night, &before));
       night.told["owner"] = known_after("owner", night, &before, told.back());
-      before = parse_night(render_json(night), {}).value();
+      before = night_from(Json::parse(render_json(night)), {});
     }
     EXPECT_THAT(told, ElementsAre(false, true, false, false, false, true));
     EXPECT_THAT(night_text(before, Language::english),
@@ -159,8 +159,8 @@ TEST(SimulatedNights, AnErrorOfCheckMakesTheNightBadAndAWarningIsToldOnce) {
       NightReport night = nights.night({"kill-service"}).value();
       const bool told = is_told(owner, "owner", night, &before);
       night.told["owner"] = known_after("owner", night, &before, told);
-      before = parse_night(render_json(night), {}).value();
-      return std::string(night_outcome_name(night.outcome)) + (told ? ", told" : "");
+      before = night_from(Json::parse(render_json(night)), {});
+      return std::string(name_of(night.outcome)) + (told ? ", told" : "");
     };
     night_with("");
     EXPECT_EQ(night_with("== failed-units\nbackup.service"), "good, told");

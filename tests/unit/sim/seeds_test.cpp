@@ -5,7 +5,7 @@
 
 #include <set>
 
-#include "harness/analysis/archive/load.h"
+#include "harness/analysis/table/load.h"
 #include "harness/analysis/verdict/catalog.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/foundation/core/lists.h"

@@ -33,22 +33,22 @@ int rank_of(ClusterClass value) {
 
 // What was recorded before the fault is known, whatever became of the run.
 TEST(Assess, ReadsVersionAndQuorumOfRunsThatDoNotCountToo) {
-  std::vector<AssessedRun> runs = recovering_runs();
-  for (AssessedRun& run : runs) run.run.report.verdict = RunVerdict::inconclusive;
+  std::vector<MadeUpRun> runs = recovering_runs();
+  for (MadeUpRun& run : runs) run.report.verdict = RunVerdict::inconclusive;
   const Assessment a = assess(runs);
   ASSERT_EQ(a.counted, 0U);
-  EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::met),
+  EXPECT_THAT(evidence_of(a, AssessRule::fencing, Verdict::pass),
               Contains(HasSubstr("prod: DRBD 9.2.10, quorum majority")));
-  EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::untested),
+  EXPECT_THAT(evidence_of(a, AssessRule::fencing, Verdict::unknown),
               Not(Contains(HasSubstr("not recorded"))));
 }
 
 TEST(Assess, ARunThatTookANodeFromItsQuorumIsNotSaidToBeMissing) {
   const auto judged = [](Verdict single_primary, RunVerdict verdict) {
-    std::vector<AssessedRun> runs = recovering_runs();
-    for (AssessedRun& run : runs) {
-      run.run.report.verdict = verdict;
-      for (CheckResult& check : run.run.report.checks)
+    std::vector<MadeUpRun> runs = recovering_runs();
+    for (MadeUpRun& run : runs) {
+      run.report.verdict = verdict;
+      for (CheckResult& check : run.report.checks)
         if (check.name == "single-primary") check.verdict = single_primary;
     }
     return assess(runs);
@@ -56,26 +56,26 @@ TEST(Assess, ARunThatTookANodeFromItsQuorumIsNotSaidToBeMissing) {
   for (const auto& [check, verdict] :
        {std::pair{Verdict::unknown, RunVerdict::pass}, {Verdict::pass, RunVerdict::inconclusive}}) {
     const auto untested =
-        evidence_of(judged(check, verdict), AssessRule::fencing, RuleState::untested);
+        evidence_of(judged(check, verdict), AssessRule::fencing, Verdict::unknown);
     EXPECT_THAT(untested, Not(Contains(HasSubstr("no run cut a data node"))));
     EXPECT_THAT(untested, Contains(HasSubstr("was cut off from its quorum, but")));
   }
-  EXPECT_THAT(evidence_of(judged(Verdict::fail, RunVerdict::violated), AssessRule::fencing,
-                          RuleState::not_met),
-              Contains(HasSubstr("cut off from its quorum, and two nodes were Primary")));
+  EXPECT_THAT(
+      evidence_of(judged(Verdict::fail, RunVerdict::violated), AssessRule::fencing, Verdict::fail),
+      Contains(HasSubstr("cut off from its quorum, and two nodes were Primary")));
 }
 
 // prod is cut off from both other members, by a partition instead of an isolation.
 TEST(Assess, APartitionFromEveryOtherMemberTakesTheQuorumToo) {
   const auto proven = [](const std::string& from) {
-    std::vector<AssessedRun> runs = recovering_runs();
-    std::erase_if(runs, [](const AssessedRun& run) {
-      const std::string& fault = run.run.report.faults.front().fault;
-      return fault == "net.isolate" || run.run.report.faults.size() > 1;
+    std::vector<MadeUpRun> runs = recovering_runs();
+    std::erase_if(runs, [](const MadeUpRun& run) {
+      const std::string& fault = run.report.faults.front().fault;
+      return fault == "net.isolate" || run.report.faults.size() > 1;
     });
-    AssessedRun& run = mocks::run_of(runs, "link-prod-mirror");
+    MadeUpRun& run = mocks::run_of(runs, "link-prod-mirror");
     run.scenario.faults.front().params["from"].text = from;
-    return evidence_of(assess(runs), AssessRule::fencing, RuleState::met);
+    return evidence_of(assess(runs), AssessRule::fencing, Verdict::pass);
   };
   const auto shown = Contains(HasSubstr("without quorum it did not become a second Primary"));
   EXPECT_THAT(proven("mirror,load"), shown);
@@ -86,54 +86,52 @@ TEST(Assess, APartitionFromEveryOtherMemberTakesTheQuorumToo) {
 // Every fault has one run here, so that leaving one out leaves its fault untested.
 TEST(Assess, RemovingRunsNeverMakesTheClassBetter) {
   std::mt19937_64 random(7);
-  for (const std::vector<AssessedRun>& all : {homelab_runs(), recovering_runs()}) {
+  for (const std::vector<MadeUpRun>& all : {homelab_runs(), recovering_runs()}) {
     const Assessment whole = assess(all);
     for (std::size_t left = 0; left < all.size(); ++left) {
-      std::vector<AssessedRun> runs = all;
+      std::vector<MadeUpRun> runs = all;
       runs.erase(runs.begin() + static_cast<std::ptrdiff_t>(left));
       // The one fault that two runs test: an isolated Primary has lost both other members, too.
-      if (all[left].run.report.scenario == "quorum-pair-mirror-load") {
+      if (all[left].report.scenario == "quorum-pair-mirror-load") {
         EXPECT_EQ(assess(runs).cluster_class, whole.cluster_class);
-        std::erase_if(runs, [](const AssessedRun& run) {
-          return run.run.report.scenario == "data-isolated-prod";
-        });
+        std::erase_if(
+            runs, [](const MadeUpRun& run) { return run.report.scenario == "data-isolated-prod"; });
         EXPECT_EQ(assess(runs).needs.back().outcome, NeedOutcome::untested);
       }
       const Assessment a = assess(runs);
-      EXPECT_EQ(a.cluster_class, ClusterClass::unknown) << all[left].run.report.scenario;
-      const bool is_everyday = all[left].run.report.is_series();
+      EXPECT_EQ(a.cluster_class, ClusterClass::unknown) << all[left].report.scenario;
+      const bool is_everyday = all[left].report.is_series();
       EXPECT_EQ(state_of(a, is_everyday ? AssessRule::everyday : AssessRule::one_primary),
-                RuleState::untested);
+                Verdict::unknown);
       EXPECT_EQ(exit_code_for(a), ExitCode::inconclusive);
     }
+    const Rows rows = rows_of(all);
     for (int i = 0; i < 200; ++i) {
-      std::vector<AssessedRun> runs;
-      for (const AssessedRun& run : all)
-        if (random() % 3 != 0) runs.push_back(run);
-      if (runs.empty()) continue;
-      EXPECT_LE(rank_of(assess(runs).cluster_class), rank_of(whole.cluster_class));
+      const Rows some = where(rows, [&random](const Row& /*run*/) { return random() % 3 != 0; });
+      if (some.empty()) continue;
+      EXPECT_LE(rank_of(assess_runs(some, {})->cluster_class), rank_of(whole.cluster_class));
     }
   }
 }
 
 TEST(Assess, RunThatDoesNotCountLeavesItsFaultUntestedAndHidesNothing) {
-  std::vector<AssessedRun> runs = recovering_runs();
-  AssessedRun& run = mocks::run_of(runs, "data-isolated-prod");
-  run.run.report.verdict = RunVerdict::inconclusive;
+  std::vector<MadeUpRun> runs = recovering_runs();
+  MadeUpRun& run = mocks::run_of(runs, "data-isolated-prod");
+  run.report.verdict = RunVerdict::inconclusive;
   Assessment a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unknown);
   EXPECT_EQ(a.at_most, ClusterClass::ha);
   EXPECT_EQ(a.left_out.size(), 1U);
   // Dirty, and a split brain was seen in it all the same.
-  run.run.report.verdict = RunVerdict::dirty;
-  run.run.report.checks[1].verdict = Verdict::fail;
+  run.report.verdict = RunVerdict::dirty;
+  run.report.checks[1].verdict = Verdict::fail;
   a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unsafe);
 }
 
 TEST(Assess, AnOutageAroundTheScenariosOwnLimitIsHeldAgainstTheTarget) {
-  std::vector<AssessedRun> runs = recovering_runs();
-  RunReport& report = mocks::run_of(runs, "data-isolated-prod").run.report;
+  std::vector<MadeUpRun> runs = recovering_runs();
+  RunReport& report = mocks::run_of(runs, "data-isolated-prod").report;
   report.verdict = RunVerdict::inconclusive;
   CheckResult& rto = report.checks.emplace_back();
   rto.name = "rto";
@@ -147,18 +145,18 @@ TEST(Assess, AnOutageAroundTheScenariosOwnLimitIsHeldAgainstTheTarget) {
 
 // What a run that cannot be read would have shown is not known, be there another one of its fault.
 TEST(Assess, RunThatCannotBeReadLeavesItsFaultUntested) {
-  std::vector<AssessedRun> runs = recovering_runs();
-  AssessedRun broken = mocks::run_of(runs, "data-power-prod");
-  broken.run.folder = "runs/broken";
-  broken.run.report = RunReport{};
-  broken.run.has_page = false;
-  broken.run.problem = "runs/broken/history: corrupt";
+  std::vector<MadeUpRun> runs = recovering_runs();
+  MadeUpRun broken = mocks::run_of(runs, "data-power-prod");
+  broken.folder = "runs/broken";
+  broken.report = RunReport{};
+  broken.has_page = false;
+  broken.problem = "runs/broken/history: corrupt";
   runs.push_back(broken);
   Assessment a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unknown);
   EXPECT_EQ(a.at_most, ClusterClass::ha);
   EXPECT_THAT(
-      evidence_of(a, AssessRule::target, RuleState::untested),
+      evidence_of(a, AssessRule::target, Verdict::unknown),
       ElementsAre(AllOf(HasSubstr("prod loses power: a run that may have tested this cannot "
                                   "be read: runs/broken/history: corrupt"),
                         HasSubstr("| runs/broken"))));
@@ -169,7 +167,7 @@ TEST(Assess, RunThatCannotBeReadLeavesItsFaultUntested) {
   runs.back().scenario = Scenario{};
   a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unknown);
-  EXPECT_EQ(evidence_of(a, AssessRule::one_primary, RuleState::untested).size(), a.needs.size());
+  EXPECT_EQ(evidence_of(a, AssessRule::one_primary, Verdict::unknown).size(), a.needs.size());
   EXPECT_THAT(render(a), HasSubstr("runs/broken"));
   // What it was is known, and no class rests on it.
   runs.back().scenario = broken.scenario;
@@ -179,46 +177,46 @@ TEST(Assess, RunThatCannotBeReadLeavesItsFaultUntested) {
 
 // Cut off from somebody else, the replica hears every write: then it is not behind.
 TEST(Assess, StaleFailoverNeedsTheReplicaToBeBehind) {
-  std::vector<AssessedRun> runs = recovering_runs();
-  AssessedRun& run = mocks::run_of(runs, "stale-takeover-prod-mirror");
+  std::vector<MadeUpRun> runs = recovering_runs();
+  MadeUpRun& run = mocks::run_of(runs, "stale-takeover-prod-mirror");
   run.scenario.faults.front().params["from"].text = "prod";
   ASSERT_EQ(assess(runs).cluster_class, ClusterClass::ha);
   run.scenario.faults.front().params["from"].text = "load";
   const Assessment a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unknown);
-  EXPECT_THAT(evidence_of(a, AssessRule::block_loss, RuleState::untested),
+  EXPECT_THAT(evidence_of(a, AssessRule::block_loss, Verdict::unknown),
               ElementsAre(HasSubstr("prod is lost while mirror is behind: no valid run")));
 }
 
 // A lab's power control was seen to work; the one that the cluster file names now was not.
 TEST(Assess, AnotherPowerControlIsNotProvenByTheOldOne) {
-  std::vector<AssessedRun> runs = homelab_runs();
-  EXPECT_THAT(evidence_of(assess(runs), AssessRule::fencing, RuleState::met),
+  std::vector<MadeUpRun> runs = homelab_runs();
+  EXPECT_THAT(evidence_of(assess(runs), AssessRule::fencing, Verdict::pass),
               Contains(HasSubstr("prod: its power control (lab) was confirmed to switch it off")));
-  AssessedRun newer = mocks::run_of(runs, "link-prod-mirror");
-  newer.run.folder += "-2";
-  newer.run.report.started_utc = "2026-12-24T03:12:05.123Z";
+  MadeUpRun newer = mocks::run_of(runs, "link-prod-mirror");
+  newer.folder += "-2";
+  newer.report.started_utc = "2026-12-24T03:12:05.123Z";
   newer.cluster.nodes[0].power.kind = PowerConfig::Kind::ipmi;
   runs.push_back(newer);
   const Assessment a = assess(runs);
-  EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::met),
+  EXPECT_THAT(evidence_of(a, AssessRule::fencing, Verdict::pass),
               Not(Contains(HasSubstr("power control"))));
-  EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::untested),
+  EXPECT_THAT(evidence_of(a, AssessRule::fencing, Verdict::unknown),
               Contains(HasSubstr("prod: no run has used its power control (ipmi)")));
 }
 
 // A cron that dies is nobody's outage: it proves nothing about the service.
 TEST(Assess, OnlyAUnitOfTheServiceIsItsProcess) {
   const auto with = [](const char* units, const char* killed) {
-    std::vector<AssessedRun> runs = recovering_runs();
-    for (AssessedRun& run : runs) {
+    std::vector<MadeUpRun> runs = recovering_runs();
+    for (MadeUpRun& run : runs) {
       run.cluster.service = ServiceConfig{};
       if (*units != 0) run.cluster.service->units = {units};
     }
     for (const char* name : {"process-dies-prod", "process-hangs-prod"}) {
-      AssessedRun& run = mocks::run_of(runs, name);
+      MadeUpRun& run = mocks::run_of(runs, name);
       run.scenario.faults = {FaultStep{}};
-      run.scenario.faults[0].fault = run.run.report.faults.front().fault;
+      run.scenario.faults[0].fault = run.report.faults.front().fault;
       run.scenario.faults[0].params["unit"] = parse_param(ParamValue::Kind::text, killed).value();
     }
     return assess(runs).cluster_class;
@@ -231,15 +229,15 @@ TEST(Assess, OnlyAUnitOfTheServiceIsItsProcess) {
 }
 
 TEST(Assess, OtherFaultsBreakRulesAndMeetNone) {
-  std::vector<AssessedRun> runs = homelab_runs();
-  AssessedRun full = mocks::quiet_run({NeedKind::disk, "prod", {}}, mocks::homelab_cluster());
-  full.run.folder = "runs/fill";
-  full.run.report.scenario = "fill-disk-prod";
-  mocks::set_fault(full.run.report.faults.front(), "disk.fill");
+  std::vector<MadeUpRun> runs = homelab_runs();
+  MadeUpRun full = mocks::quiet_run({NeedKind::disk, "prod", {}}, mocks::homelab_cluster());
+  full.folder = "runs/fill";
+  full.report.scenario = "fill-disk-prod";
+  mocks::set_fault(full.report.faults.front(), "disk.fill");
   runs.push_back(full);
   EXPECT_EQ(assess(runs).other_runs.size(), 1U);
   EXPECT_EQ(assess(runs).cluster_class, ClusterClass::backup_like);
-  runs.back().run.report.checks[0].verdict = Verdict::fail;
+  runs.back().report.checks[0].verdict = Verdict::fail;
   EXPECT_EQ(assess(runs).cluster_class, ClusterClass::unsafe);
 }
 

@@ -29,7 +29,7 @@ std::vector<std::string> states_of(const Assessment& assessment) {
   std::vector<std::string> states;
   for (const RuleResult& result : assessment.rules)
     states.push_back(std::string(rule_entry(result.rule).id) + ": " +
-                     std::string(rule_state_name(result.state)));
+                     std::string(named(kRuleVerdicts, result.state).name));
   return states;
 }
 
@@ -42,27 +42,28 @@ TEST(Assess, HomelabIsBackupLikeRuleByRule) {
                           "unattended: not met", "target: not met", "redundancy: met",
                           "fencing: not met", "everyday: untested"));
   EXPECT_EQ(exit_code_for(a), ExitCode::pass);
-  EXPECT_THAT(evidence_of(a, AssessRule::unattended, RuleState::not_met),
+  EXPECT_THAT(evidence_of(a, AssessRule::unattended, Verdict::fail),
               Contains(AllOf(HasSubstr("prod loses power: recovered only after the fault was "
                                        "undone (it lasted 30.0 s); outage 1 min 44.0 s ± 0.1 s"),
                              HasSubstr("runs/20261123T0312-data-power-prod"))));
-  EXPECT_THAT(evidence_of(a, AssessRule::target, RuleState::not_met),
+  EXPECT_THAT(evidence_of(a, AssessRule::target, Verdict::fail),
               ElementsAre(HasSubstr("prod loses power: outage 1 min 44.0 s ± 0.1 s; limit 1 min")));
-  EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::not_met),
+  EXPECT_THAT(evidence_of(a, AssessRule::fencing, Verdict::fail),
               Contains(HasSubstr("mirror: the cluster file names no power control for it")));
-  EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::not_met),
+  EXPECT_THAT(evidence_of(a, AssessRule::fencing, Verdict::fail),
               Contains(HasSubstr("prod: DRBD 8.4.11 has no quorum")));
-  EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::met),
+  EXPECT_THAT(evidence_of(a, AssessRule::fencing, Verdict::pass),
               Contains(HasSubstr("prod: its power control (lab) was confirmed to switch it off")));
 }
 
 TEST(Assess, APairWhoseSecondFaultWasRefusedIsNoRunOfTheFirst) {
-  AssessedRun run = recovering_runs().front();
+  MadeUpRun run = recovering_runs().front();
   const std::vector<FaultNeed> needs = needs_of(run.cluster).value();
   const auto is_needed = [&] {
-    return std::ranges::any_of(needs, [&](const FaultNeed& need) { return is_run_of(run, need); });
+    return std::ranges::any_of(
+        needs, [&](const FaultNeed& need) { return is_run_of(*row_of(run), need); });
   };
-  run.run.report.aborted = {Msg::rec_not_applied, {"node.freeze", "last-good-copy"}};
+  run.report.aborted = {Msg::rec_not_applied, {"node.freeze", "last-good-copy"}};
   EXPECT_TRUE(is_needed());
   run.scenario.faults.emplace_back().fault = "node.freeze";
   EXPECT_FALSE(is_needed());
@@ -77,28 +78,28 @@ TEST(Assess, ASlowFailoverIsNotSaidToNeedAPerson) {
 
 // A lab can switch every node; the label says what the real cluster cannot.
 TEST(Assess, LabelSaysThatANodeCannotBeFenced) {
-  std::vector<AssessedRun> runs = homelab_runs();
-  for (AssessedRun& run : runs) run.cluster.nodes[1].power.kind = PowerConfig::Kind::lab;
-  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), RuleState::untested);
-  for (AssessedRun& run : runs) run.cluster.nodes[1].labels["fenceable"] = "false";
-  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), RuleState::not_met);
+  std::vector<MadeUpRun> runs = homelab_runs();
+  for (MadeUpRun& run : runs) run.cluster.nodes[1].power.kind = PowerConfig::Kind::lab;
+  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), Verdict::unknown);
+  for (MadeUpRun& run : runs) run.cluster.nodes[1].labels["fenceable"] = "false";
+  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), Verdict::fail);
 }
 
 TEST(Assess, AWatchdogCountsAsFencingOnlyWhereARunSawItResetTheNode) {
-  std::vector<AssessedRun> runs = homelab_runs();
-  AssessedRun& isolated = mocks::run_of(runs, "data-isolated-mirror");
-  std::optional<TimeNs>& reset_at = isolated.run.report.faults.front().reset_at;
+  std::vector<MadeUpRun> runs = homelab_runs();
+  MadeUpRun& isolated = mocks::run_of(runs, "data-isolated-mirror");
+  std::optional<TimeNs>& reset_at = isolated.report.faults.front().reset_at;
   reset_at = mocks::seconds_ns(22);
-  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), RuleState::not_met) << "without SBD";
-  isolated.run.environment["node: mirror unit sbd.service"] = "present";
-  EXPECT_THAT(evidence_of(assess(runs), AssessRule::fencing, RuleState::met),
+  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), Verdict::fail) << "without SBD";
+  isolated.environment["node: mirror unit sbd.service"] = "present";
+  EXPECT_THAT(evidence_of(assess(runs), AssessRule::fencing, Verdict::pass),
               Contains(HasSubstr(
                   "mirror: cut off from everyone, it reset itself and was booting after 12.0 s")));
-  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), RuleState::met);
-  AssessedRun again = isolated;
-  again.run.report.faults.front().reset_at.reset();
+  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), Verdict::pass);
+  MadeUpRun again = isolated;
+  again.report.faults.front().reset_at.reset();
   runs.push_back(again);
-  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), RuleState::not_met) << "once it did not";
+  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), Verdict::fail) << "once it did not";
 }
 
 TEST(Assess, NamesEverySinglePointOfFailure) {
@@ -114,25 +115,24 @@ TEST(Assess, NamesEverySinglePointOfFailure) {
 }
 
 TEST(Assess, AcknowledgedBlocksLostIsUnsafe) {
-  std::vector<AssessedRun> runs = recovering_runs();
-  mocks::run_of(runs, "data-power-prod").run.report.checks.clear();
+  std::vector<MadeUpRun> runs = recovering_runs();
+  mocks::run_of(runs, "data-power-prod").report.checks.clear();
   for (const char* name : {"single-primary", "no-split-brain", "converged", "rpo"})
-    mocks::run_of(runs, "data-power-prod")
-        .run.report.checks.push_back({name, Verdict::pass, "", {}});
+    mocks::run_of(runs, "data-power-prod").report.checks.push_back({name, Verdict::pass, "", {}});
   mocks::canary(mocks::run_of(runs, "data-power-prod"), Verdict::fail);
   const Assessment a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unsafe);
   EXPECT_EQ(exit_code_for(a), ExitCode::violated);
-  EXPECT_THAT(evidence_of(a, AssessRule::block_loss, RuleState::not_met),
+  EXPECT_THAT(evidence_of(a, AssessRule::block_loss, Verdict::fail),
               ElementsAre(HasSubstr("block-loss violated: 3 of 18220 blocks are missing")));
 }
 
 TEST(Assess, SaysWhyACheckCouldNotBeJudged) {
-  std::vector<AssessedRun> runs = recovering_runs();
-  std::vector<CheckResult>& checks = mocks::run_of(runs, "data-power-prod").run.report.checks;
+  std::vector<MadeUpRun> runs = recovering_runs();
+  std::vector<CheckResult>& checks = mocks::run_of(runs, "data-power-prod").report.checks;
   std::erase_if(checks, [](const CheckResult& check) { return check.name == "block-loss"; });
   checks.push_back({"block-loss", Verdict::unknown, "only 7 blocks before the fault", {}});
-  EXPECT_THAT(evidence_of(assess(runs), AssessRule::block_loss, RuleState::untested),
+  EXPECT_THAT(evidence_of(assess(runs), AssessRule::block_loss, Verdict::unknown),
               Contains(HasSubstr("block-loss could not be judged: only 7 blocks")));
 }
 
@@ -173,7 +173,7 @@ TEST(Assess, ClusterThatRecoversByItselfIsHa) {
 
 TEST(Assess, EachHaRuleIsNeeded) {
   const auto with = [](auto change) {
-    std::vector<AssessedRun> runs = recovering_runs();
+    std::vector<MadeUpRun> runs = recovering_runs();
     change(runs);
     return assess(runs).cluster_class;
   };
@@ -183,28 +183,28 @@ TEST(Assess, EachHaRuleIsNeeded) {
             }),
             ClusterClass::data_ha);
   EXPECT_EQ(with([](auto& runs) {
-              mocks::run_of(runs, "disk-mirror").run.report.checks[2].verdict = Verdict::fail;
+              mocks::run_of(runs, "disk-mirror").report.checks[2].verdict = Verdict::fail;
             }),
             ClusterClass::data_ha);
   EXPECT_EQ(with([](auto& runs) {
-              for (AssessedRun& run : runs) run.run.report.versions["drbd@mirror"] = "8.4.11";
+              for (MadeUpRun& run : runs) run.report.versions["drbd@mirror"] = "8.4.11";
             }),
             ClusterClass::data_ha);
-  EXPECT_EQ(with([](auto& runs) { mocks::run_of(runs, "restart-prod").run.report.rpo.lost = 1; }),
+  EXPECT_EQ(with([](auto& runs) { mocks::run_of(runs, "restart-prod").report.rpo.lost = 1; }),
             ClusterClass::backup_like);
   EXPECT_EQ(with([](auto& runs) {
-              mocks::run_of(runs, "link-load-mirror").run.report.checks[1].verdict = Verdict::fail;
+              mocks::run_of(runs, "link-load-mirror").report.checks[1].verdict = Verdict::fail;
             }),
             ClusterClass::unsafe);
   EXPECT_EQ(with([](auto& runs) {
-              auto& checks = mocks::run_of(runs, "quorum-pair-mirror-load").run.report.checks;
+              auto& checks = mocks::run_of(runs, "quorum-pair-mirror-load").report.checks;
               checks.pop_back();  // no order known for one pair
             }),
             ClusterClass::unknown);
 }
 
 // As the lab with K3s: one pod, on files that two nodes share, and one node with the control plane.
-std::vector<AssessedRun> runs_of_moving_pod() {
+std::vector<MadeUpRun> runs_of_moving_pod() {
   Cluster cluster = mocks::homelab_cluster();
   cluster.drbd.reset();
   for (const std::size_t worker : {0U, 1U}) {
@@ -212,9 +212,9 @@ std::vector<AssessedRun> runs_of_moving_pod() {
     cluster.nodes[worker].power.kind = PowerConfig::Kind::lab;
   }
   cluster.service.emplace().pods.emplace();
-  std::vector<AssessedRun> runs = mocks::quiet_runs(cluster);
-  for (AssessedRun& run : runs) {
-    RunReport& report = run.run.report;
+  std::vector<MadeUpRun> runs = mocks::quiet_runs(cluster);
+  for (MadeUpRun& run : runs) {
+    RunReport& report = run.report;
     report.checks = {{"single-pod", Verdict::pass, "", {}},
                      {"converged", Verdict::pass, "", {}},
                      {"rpo", Verdict::pass, "", {}}};
@@ -225,12 +225,12 @@ std::vector<AssessedRun> runs_of_moving_pod() {
 }
 
 TEST(Assess, AMovingPodIsLostWithTheNodeThatItIsOn) {
-  std::vector<AssessedRun> runs = runs_of_moving_pod();
+  std::vector<MadeUpRun> runs = runs_of_moving_pod();
   Assessment a = assess(runs);
-  EXPECT_THAT(evidence_of(a, AssessRule::unattended, RuleState::met),
+  EXPECT_THAT(evidence_of(a, AssessRule::unattended, Verdict::pass),
               Contains(HasSubstr("the node with the pod loses power")));
   EXPECT_EQ(a.at_most, ClusterClass::ha);
-  EXPECT_EQ(state_of(a, AssessRule::fencing), RuleState::untested) << "mirror was never switched";
+  EXPECT_EQ(state_of(a, AssessRule::fencing), Verdict::unknown) << "mirror was never switched";
 
   mocks::outage(mocks::run_of(runs, "node-lost-load"), RecoveredBy::undo, 42'700, 43'100);
   a = assess(runs);
@@ -238,10 +238,10 @@ TEST(Assess, AMovingPodIsLostWithTheNodeThatItIsOn) {
   EXPECT_EQ(a.single_points.front().component, "load");
 
   // The same faults on a node that was named, wherever the pod was.
-  for (AssessedRun& run : runs)
+  for (MadeUpRun& run : runs)
     for (FaultStep& step : run.scenario.faults)
       if (step.on == kServiceNode) step.on = "prod";
-  EXPECT_THAT(evidence_of(assess(runs), AssessRule::unattended, RuleState::untested),
+  EXPECT_THAT(evidence_of(assess(runs), AssessRule::unattended, Verdict::unknown),
               Contains(HasSubstr("the node with the pod loses power: no valid run")));
 }
 
@@ -256,26 +256,26 @@ TEST(Assess, AMovingPodsScenariosArePlanned) {
 }
 
 TEST(Assess, TwoPodsAtATimeAreUnsafe) {
-  std::vector<AssessedRun> runs = runs_of_moving_pod();
-  mocks::run_of(runs, "data-isolated-service-node").run.report.checks.front() = {
+  std::vector<MadeUpRun> runs = runs_of_moving_pod();
+  mocks::run_of(runs, "data-isolated-service-node").report.checks.front() = {
       "single-pod", Verdict::fail, "two pods ran from 37 s to 76 s", {}};
   const Assessment a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unsafe);
-  EXPECT_THAT(evidence_of(a, AssessRule::one_primary, RuleState::not_met),
+  EXPECT_THAT(evidence_of(a, AssessRule::one_primary, Verdict::fail),
               ElementsAre(HasSubstr("two pods ran from 37 s to 76 s")));
 }
 
 TEST(Assess, RunbookMakesItDataHaAndOneRepetitionThatFailsUndoesThat) {
-  std::vector<AssessedRun> runs = recovering_runs();
-  AssessedRun& alone = mocks::run_of(runs, "data-power-prod");
+  std::vector<MadeUpRun> runs = recovering_runs();
+  MadeUpRun& alone = mocks::run_of(runs, "data-power-prod");
   mocks::outage(alone, RecoveredBy::undo, 104'000, 104'200);
   EXPECT_EQ(assess(runs).cluster_class, ClusterClass::backup_like);
-  AssessedRun attended = mocks::attended_run();
+  MadeUpRun attended = mocks::attended_run();
   attended.cluster = alone.cluster;
   mocks::canary(attended);
   runs.push_back(attended);
   EXPECT_EQ(assess(runs).cluster_class, ClusterClass::data_ha);
-  attended.run.folder += "-2";
+  attended.folder += "-2";
   mocks::outage(attended, RecoveredBy::undo, 104'000, 104'200);
   runs.push_back(attended);
   EXPECT_EQ(assess(runs).cluster_class, ClusterClass::backup_like);
@@ -284,15 +284,14 @@ TEST(Assess, RunbookMakesItDataHaAndOneRepetitionThatFailsUndoesThat) {
 TEST(Assess, TargetOfTheUserComesBeforeThatOfTheScenario) {
   EXPECT_EQ(assess(recovering_runs(), {5'000.0}).cluster_class, ClusterClass::data_ha);
   // In the middle of the interval: neither.
-  EXPECT_EQ(state_of(assess(recovering_runs(), {9'200.0}), AssessRule::target),
-            RuleState::untested);
+  EXPECT_EQ(state_of(assess(recovering_runs(), {9'200.0}), AssessRule::target), Verdict::unknown);
 }
 
 TEST(Assess, ClusterWithoutRolesIsAUsageError) {
-  std::vector<AssessedRun> runs = homelab_runs();
-  for (AssessedRun& run : runs)
+  std::vector<MadeUpRun> runs = homelab_runs();
+  for (MadeUpRun& run : runs)
     for (Node& node : run.cluster.nodes) node.roles.clear();
-  const auto assessment = assess_runs(runs, {});
+  const auto assessment = assess_runs(rows_of(runs), {});
   ASSERT_FALSE(assessment);
   EXPECT_EQ(assessment.error().code, Errc::usage);
   EXPECT_THAT(to_string(assessment.error()), HasSubstr("drbd-primary"));

@@ -20,7 +20,7 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Not;
 
-std::vector<std::string> gap_texts(const std::vector<AssessedRun>& runs, AssessRule rule) {
+std::vector<std::string> gap_texts(const std::vector<MadeUpRun>& runs, AssessRule rule) {
   std::vector<std::string> texts;
   for (const NextClass& next : assess(runs).next)
     for (const Gap& gap : next.gaps) {
@@ -32,10 +32,10 @@ std::vector<std::string> gap_texts(const std::vector<AssessedRun>& runs, AssessR
 }
 
 TEST(AssessGaps, RecommendsNoChangeThatIsInPlace) {
-  std::vector<AssessedRun> runs = homelab_runs();
+  std::vector<MadeUpRun> runs = homelab_runs();
   const auto ping_every = [&runs](const std::string& seconds) {
-    for (AssessedRun& run : runs)
-      run.run.environment["node: prod drbd-options resource r0 net ping-int"] = seconds;
+    for (MadeUpRun& run : runs)
+      run.environment["node: prod drbd-options resource r0 net ping-int"] = seconds;
   };
   ping_every("10");
   EXPECT_THAT(gap_texts(runs, AssessRule::target), Contains(HasSubstr("faster-detection")));
@@ -43,21 +43,21 @@ TEST(AssessGaps, RecommendsNoChangeThatIsInPlace) {
   EXPECT_THAT(gap_texts(runs, AssessRule::target), Not(Contains(HasSubstr("faster-detection"))));
 
   EXPECT_THAT(gap_texts(runs, AssessRule::unattended), Contains(HasSubstr("second-ingress")));
-  for (AssessedRun& run : runs) run.cluster.nodes[1].roles.emplace_back("ingress");
+  for (MadeUpRun& run : runs) run.cluster.nodes[1].roles.emplace_back("ingress");
   EXPECT_THAT(gap_texts(runs, AssessRule::unattended), Not(Contains(HasSubstr("second-ingress"))));
 
   EXPECT_THAT(gap_texts(runs, AssessRule::served_again), Contains(HasSubstr("write a runbook")));
-  for (AssessedRun& run : runs) run.cluster.runbook.emplace().steps.emplace_back();
+  for (MadeUpRun& run : runs) run.cluster.runbook.emplace().steps.emplace_back();
   EXPECT_THAT(gap_texts(runs, AssessRule::served_again),
               Not(Contains(HasSubstr("write a runbook"))));
 }
 
 TEST(AssessGaps, AStuckFileIsCalledUnreadableAndNotBlamedOnDrbd) {
-  std::vector<AssessedRun> runs = recovering_runs();
-  mocks::run_of(runs, "restart-prod").run.report.rpo.stuck_for_good = 1;
+  std::vector<MadeUpRun> runs = recovering_runs();
+  mocks::run_of(runs, "restart-prod").report.rpo.stuck_for_good = 1;
   const Assessment assessment = assess(runs);
-  ASSERT_EQ(state_of(assessment, AssessRule::block_loss), RuleState::met);
-  EXPECT_THAT(evidence_of(assessment, AssessRule::service_loss, RuleState::not_met),
+  ASSERT_EQ(state_of(assessment, AssessRule::block_loss), Verdict::pass);
+  EXPECT_THAT(evidence_of(assessment, AssessRule::service_loss, Verdict::fail),
               ElementsAre(HasSubstr("1 of 500 acknowledged files unreadable")));
   EXPECT_THAT(render(assessment, {Format::markdown}), HasSubstr("1 of 500 (1 unreadable)"));
   EXPECT_THAT(gap_texts(runs, AssessRule::service_loss), Not(Contains(HasSubstr("protocol"))));
@@ -65,7 +65,7 @@ TEST(AssessGaps, AStuckFileIsCalledUnreadableAndNotBlamedOnDrbd) {
 
 TEST(AssessGaps, AMissingRunIsNotCalledAMissingCanary) {
   EXPECT_THAT(gap_texts(homelab_runs(), AssessRule::block_loss), Contains(HasSubstr("canary")));
-  std::vector<AssessedRun> runs = recovering_runs();
+  std::vector<MadeUpRun> runs = recovering_runs();
   runs.erase(runs.begin());
   EXPECT_THAT(gap_texts(runs, AssessRule::block_loss),
               ElementsAre(HasSubstr("not tested: "), HasSubstr("run a scenario")));
@@ -95,9 +95,9 @@ TEST(AssessGaps, SaysWhatStandsBeforeTheNextClassAndWhatItCosts) {
 
 TEST(AssessGaps, OffersOnlyThePromotionThatRunsOnThisDrbd) {
   const auto options_with = [](const char* drbd, bool third_member) {
-    std::vector<AssessedRun> runs = homelab_runs();
-    for (AssessedRun& run : runs) {
-      run.run.report.versions = {{"drbd@prod", drbd}, {"drbd@mirror", drbd}};
+    std::vector<MadeUpRun> runs = homelab_runs();
+    for (MadeUpRun& run : runs) {
+      run.report.versions = {{"drbd@prod", drbd}, {"drbd@mirror", drbd}};
       if (third_member) run.cluster.drbd->nodes.emplace_back("load");
     }
     std::string options;
@@ -118,12 +118,12 @@ TEST(AssessGaps, OffersOnlyThePromotionThatRunsOnThisDrbd) {
 // Planted: a write lost under protocol A; and the same setting where nothing was lost.
 TEST(AssessGaps, AProtocolThatExplainsALossIsNamed) {
   for (const bool lost : {true, false}) {
-    std::vector<AssessedRun> runs = recovering_runs();
-    AssessedRun& run = mocks::run_of(runs, "restart-prod");
-    run.run.report.rpo.lost = lost ? 1 : 0;
+    std::vector<MadeUpRun> runs = recovering_runs();
+    MadeUpRun& run = mocks::run_of(runs, "restart-prod");
+    run.report.rpo.lost = lost ? 1 : 0;
     for (const char* node : {"prod", "mirror"})
-      run.run.environment["node: " + std::string(node) +
-                          " drbd-options resource \"r0\" connection net protocol"] = "A";
+      run.environment["node: " + std::string(node) +
+                      " drbd-options resource \"r0\" connection net protocol"] = "A";
     const Assessment assessment = assess(runs);
     std::string options;
     for (const NextClass& next : assessment.next)

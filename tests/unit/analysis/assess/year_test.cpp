@@ -21,8 +21,8 @@ OutageValue seconds(double length_s) {
   return {length_s * 1e3, length_s * 1e3, length_s > 0};
 }
 
-Impact& add_step(AssessedRun& run, const std::string& node, double downloads_s, double uploads_s) {
-  std::vector<Impact>& impacts = run.run.report.impacts;
+Impact& add_step(MadeUpRun& run, const std::string& node, double downloads_s, double uploads_s) {
+  std::vector<Impact>& impacts = run.report.impacts;
   Impact& step =
       impacts.emplace_back(Impact{{}, seconds(downloads_s), seconds(uploads_s), impacts.empty()});
   step.node = node;
@@ -31,22 +31,22 @@ Impact& add_step(AssessedRun& run, const std::string& node, double downloads_s, 
   return step;
 }
 
-AssessedRun everyday_run(const std::string& fault, Verdict undisturbed = Verdict::pass) {
-  AssessedRun run = mocks::everyday_run(mocks::recovering_runs().front(), fault, "mirror");
-  run.run.report.checks.back().verdict = undisturbed;
+MadeUpRun everyday_run(const std::string& fault, Verdict undisturbed = Verdict::pass) {
+  MadeUpRun run = mocks::everyday_run(mocks::recovering_runs().front(), fault, "mirror");
+  run.report.checks.back().verdict = undisturbed;
   return run;
 }
 
-std::vector<AssessedRun> runs_without(const std::optional<EverydayKind>& kind) {
-  std::vector<AssessedRun> runs = mocks::recovering_runs();
-  std::erase_if(runs,
-                [&kind](const AssessedRun& run) { return kind && everyday_kind(run) == kind; });
+std::vector<MadeUpRun> runs_without(const std::optional<EverydayKind>& kind) {
+  std::vector<MadeUpRun> runs = mocks::recovering_runs();
+  std::erase_if(
+      runs, [&kind](const MadeUpRun& run) { return kind && everyday_kind(*row_of(run)) == kind; });
   return runs;
 }
 
 // `run` is the only one of its event.
-Assessment ha_with(const AssessedRun& run) {
-  std::vector<AssessedRun> runs = runs_without(everyday_kind(run));
+Assessment ha_with(const MadeUpRun& run) {
+  std::vector<MadeUpRun> runs = runs_without(everyday_kind(*row_of(run)));
   runs.push_back(run);
   return assess(runs);
 }
@@ -69,7 +69,7 @@ TEST(Everyday, AnUntestedEventLeavesHaUnknownAndSaysWhatIsMissing) {
     EXPECT_EQ(assessment.next.size(), event.is_judged ? 1U : 0U);
   }
   const Assessment assessment = assess(runs_without(EverydayKind::reboots));
-  EXPECT_EQ(state_of(assessment, AssessRule::everyday), RuleState::untested);
+  EXPECT_EQ(state_of(assessment, AssessRule::everyday), Verdict::unknown);
   EXPECT_THAT(
       sentences(assessment.why).english(),
       testing::AllOf(HasSubstr("Not tested: each node reboots"), Not(HasSubstr("link drops"))));
@@ -82,45 +82,45 @@ TEST(Everyday, ALowerClassDoesNotNeedThem) {
 
 TEST(Everyday, AResetOfTheServerRulesOutHaEvenInARunThatEndedBadly) {
   ASSERT_EQ(ha_with(everyday_run("net.drop")).cluster_class, ClusterClass::ha);
-  AssessedRun run = everyday_run("net.drop", Verdict::fail);
+  MadeUpRun run = everyday_run("net.drop", Verdict::fail);
   EXPECT_EQ(ha_with(run).cluster_class, ClusterClass::data_ha);
-  run.run.report.verdict = RunVerdict::dirty;
+  run.report.verdict = RunVerdict::dirty;
   EXPECT_EQ(ha_with(run).cluster_class, ClusterClass::data_ha);
 }
 
 TEST(Everyday, ShortCutsMustEndByThemselves) {
   for (const auto& [node, kind] :
        {std::pair{"prod", EverydayKind::primary_cuts}, {"load", EverydayKind::third_member_cuts}}) {
-    AssessedRun run = everyday_run("net.drop");
+    MadeUpRun run = everyday_run("net.drop");
     run.scenario.faults.front().on = node;
     run.scenario.expect.recovers = true;
     run.scenario.expect.undisturbed = kind != EverydayKind::primary_cuts;
-    run.run.report.checks.push_back({"recovers", Verdict::pass, "as it was seen", {}});
+    run.report.checks.push_back({"recovers", Verdict::pass, "as it was seen", {}});
     const Assessment passed = ha_with(run);
     EXPECT_EQ(passed.cluster_class, ClusterClass::ha);
     EXPECT_EQ(find_by(passed.everyday, &EverydayResult::kind, kind)->runs.size(), 1U);
-    run.run.report.checks.back().verdict = Verdict::fail;
+    run.report.checks.back().verdict = Verdict::fail;
     EXPECT_EQ(ha_with(run).cluster_class, ClusterClass::data_ha);
   }
 }
 
 TEST(Everyday, AServiceOffItsVolumeRulesOutHaInAnyRun) {
-  std::vector<AssessedRun> runs = mocks::recovering_runs();
-  runs.front().run.report.checks.push_back({"on-volume", Verdict::fail, "as it was seen", {}});
+  std::vector<MadeUpRun> runs = mocks::recovering_runs();
+  runs.front().report.checks.push_back({"on-volume", Verdict::fail, "as it was seen", {}});
   EXPECT_EQ(assess(runs).cluster_class, ClusterClass::data_ha);
 }
 
 TEST(Everyday, ARunThatMayHideAResetLeavesTheClassUnknown) {
-  AssessedRun run = everyday_run("net.drop", Verdict::unknown);
-  run.run.report.verdict = RunVerdict::inconclusive;
+  MadeUpRun run = everyday_run("net.drop", Verdict::unknown);
+  run.report.verdict = RunVerdict::inconclusive;
   EXPECT_EQ(ha_with(run).cluster_class, ClusterClass::unknown);
 }
 
 TEST(Everyday, AResetWhileTheStandbyIsAwayIsShownAndNotJudged) {
-  AssessedRun run = everyday_run("node.power-off", Verdict::fail);
+  MadeUpRun run = everyday_run("node.power-off", Verdict::fail);
   run.scenario.faults.push_back(
       mocks::step_of(mocks::held_fault("node.power-cycle", "load", 90, 120), ""));
-  run.run.report.soak = true;  // so that it is no run of a single fault
+  run.report.soak = true;  // so that it is no run of a single fault
   add_step(run, "load", 100, 100).reset = {"prod"};
   const Assessment assessment = ha_with(run);
   EXPECT_EQ(assessment.cluster_class, ClusterClass::ha);
@@ -128,16 +128,16 @@ TEST(Everyday, AResetWhileTheStandbyIsAwayIsShownAndNotJudged) {
 }
 
 TEST(Year, ASweepCountsByItsMeanAndARebootForItsOwnNodeWithTheFailback) {
-  AssessedRun drops = everyday_run("net.drop");
+  MadeUpRun drops = everyday_run("net.drop");
   add_step(drops, "mirror", 0, 3);
   add_step(drops, "mirror", 0, 9);
   EXPECT_DOUBLE_EQ(upload_minutes(ha_with(drops), "line-drops"), 100 * 6 / 60.0);
   EXPECT_EQ(ha_with(drops).year.sum().downloads_ms, 0);
 
-  AssessedRun reboots = everyday_run("node.reboot");
+  MadeUpRun reboots = everyday_run("node.reboot");
   add_step(reboots, "mirror", 0, 5);
   add_step(reboots, "prod", 20, 20).taken_over_by = "mirror";
-  reboots.run.report.rto.failback = seconds(10);
+  reboots.report.rto.failback = seconds(10);
   const Assessment assessment = ha_with(reboots);
   EXPECT_DOUBLE_EQ(upload_minutes(assessment, "reboots:mirror"), 12 * 5 / 60.0);
   EXPECT_DOUBLE_EQ(upload_minutes(assessment, "reboots:prod"), 12 * 30 / 60.0);
@@ -146,13 +146,13 @@ TEST(Year, ASweepCountsByItsMeanAndARebootForItsOwnNodeWithTheFailback) {
 }
 
 TEST(Year, AnOutageThatOnlyTheTestEndedWaitsForAPersonAndARunbookSavesTheRepair) {
-  std::vector<AssessedRun> runs = mocks::homelab_runs();
+  std::vector<MadeUpRun> runs = mocks::homelab_runs();
   Impact& step = add_step(mocks::run_of(runs, "data-power-prod"), "prod", 105, 105);
   step.downloads.ended_by_test_ms = step.uploads.ended_by_test_ms = 45e3;
   EXPECT_DOUBLE_EQ(upload_minutes(assess(runs), "data-power:prod"), 120 + 120 + 1);
 
-  AssessedRun& attended = runs.emplace_back(mocks::attended_run());
-  attended.run.report.rto.reaction_ms = 15e3;
+  MadeUpRun& attended = runs.emplace_back(mocks::attended_run());
+  attended.report.rto.reaction_ms = 15e3;
   add_step(attended, "prod", 45, 45);
   EXPECT_DOUBLE_EQ(upload_minutes(assess(runs), "data-power:prod"), 120.5);
 
@@ -182,10 +182,10 @@ struct Outcome {
 std::ptrdiff_t best_of(const std::vector<Outcome>& outcomes, std::string* page = nullptr) {
   PlanReport report;
   for (const Outcome& outcome : outcomes) {
-    std::vector<AssessedRun> runs = mocks::homelab_runs();
-    AssessedRun& run = mocks::run_of(runs, "data-power-prod");
+    std::vector<MadeUpRun> runs = mocks::homelab_runs();
+    MadeUpRun& run = mocks::run_of(runs, "data-power-prod");
     if (outcome.is_measured) add_step(run, "prod", outcome.minutes * 60, outcome.minutes * 60);
-    run.run.report.rpo.lost = outcome.lost;
+    run.report.rpo.lost = outcome.lost;
     report.end = assess(runs);
     if (!report.start) {
       report.start = report.end;

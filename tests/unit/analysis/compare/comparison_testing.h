@@ -16,8 +16,8 @@ inline const Measure& measure_of(const ScenarioComparison& comparison, const std
 }
 
 struct Sides {
-  std::vector<StoredRun> base;
-  std::vector<StoredRun> candidate;
+  std::vector<MadeUpRun> base;
+  std::vector<MadeUpRun> candidate;
 };
 
 inline Sides ten_each(const Recovery& base, const Recovery& candidate, std::uint64_t seed = 1,
@@ -30,7 +30,7 @@ inline Sides ten_each(const Recovery& base, const Recovery& candidate, std::uint
 }
 
 inline ComparisonReport compare(const Sides& sides, const CompareSettings& settings = {}) {
-  return compare_runs(sides.base, sides.candidate, settings);
+  return compare_runs(rows_of(sides.base), rows_of(sides.candidate), settings);
 }
 
 }  // namespace ernstfall::comparison_testing

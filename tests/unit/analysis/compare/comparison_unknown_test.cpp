@@ -31,7 +31,7 @@ using testing::SizeIs;
 // Three runs of each side can prove nothing, however far apart they are: 1 split of 20.
 TEST(Compare, FewRunsAreNotEnoughAndItSaysHowManyAre) {
   const ComparisonReport report = compare(ten_each({}, mocks::slower({}, 3), 1, 3));
-  EXPECT_EQ(report.outcome, CompareOutcome::unknown);
+  EXPECT_EQ(report.outcome, Verdict::unknown);
   EXPECT_EQ(exit_code_for(report.outcome), ExitCode::inconclusive);
   ASSERT_TRUE(report.scenarios[0].repeats);
   EXPECT_THAT(*report.scenarios[0].repeats, AllOf(Ge(5U), Le(40U)));
@@ -50,7 +50,7 @@ TEST(Compare, OneRunOnEachSideCannotEstimateTheRunsNeeded) {
     for (const int count : {1, 2}) {
       const ComparisonReport report = compare(ten_each(recovery, recovery, 1, count));
       const ScenarioComparison& scenario = report.scenarios[0];
-      EXPECT_EQ(report.outcome, CompareOutcome::unknown);
+      EXPECT_EQ(report.outcome, Verdict::unknown);
       EXPECT_FALSE(scenario.repeats);
       EXPECT_EQ(scenario.repeats_least, 4U);
       const bool wide = recovery.probe_period_ms > 15'000;
@@ -75,7 +75,7 @@ TEST(Compare, ProbesThatAskTooSeldomAreNotMendedByRepeats) {
   coarse.probe_period_ms = 20'000;
   const ComparisonReport report = compare(ten_each(coarse, coarse));
   const Measure& outage = measure_of(report.scenarios[0], "users cut off");
-  EXPECT_EQ(outage.outcome, CompareOutcome::unknown);
+  EXPECT_EQ(outage.outcome, Verdict::unknown);
   EXPECT_FALSE(outage.repeats);
   EXPECT_THAT(outage.note, HasSubstr("no number of repeats"));
 }
@@ -102,32 +102,32 @@ TEST(Compare, RunsThatDoNotCountAreNamedWithTheirReason) {
 // What ended badly may be the regression itself: leaving it out must not make a pass.
 TEST(Compare, ACandidateThatEndsBadlyIsNoPass) {
   const Sides good = ten_each({}, {}, 1, 14);
-  ASSERT_EQ(compare(good).outcome, CompareOutcome::no_regression);
+  ASSERT_EQ(compare(good).outcome, Verdict::pass);
   const auto planted = [&good](const auto& defect) {
     Sides sides = good;
     defect(sides.candidate[3]);
     return compare(sides).outcome;
   };
-  const CompareOutcome unknown = CompareOutcome::unknown;
-  EXPECT_EQ(planted([](StoredRun& r) { r.report.aborted = "redundancy was not restored"; }),
+  const Verdict unknown = Verdict::unknown;
+  EXPECT_EQ(planted([](MadeUpRun& r) { r.report.aborted = "redundancy was not restored"; }),
             unknown);
-  EXPECT_EQ(planted([](StoredRun& r) { r.report.verdict = RunVerdict::dirty; }), unknown);
-  EXPECT_EQ(planted([](StoredRun& r) { r.report.history_truncated = true; }), unknown);
-  EXPECT_EQ(planted([](StoredRun& r) { r.problem = "history: corrupt"; }), unknown);
+  EXPECT_EQ(planted([](MadeUpRun& r) { r.report.verdict = RunVerdict::dirty; }), unknown);
+  EXPECT_EQ(planted([](MadeUpRun& r) { r.report.history_truncated = true; }), unknown);
+  EXPECT_EQ(planted([](MadeUpRun& r) { r.problem = "history: corrupt"; }), unknown);
 }
 
 TEST(Compare, AMeasureThatIsMissingIsUnknown) {
   Sides sides = ten_each({}, {}, 1, 14);
-  for (StoredRun& run : sides.candidate) run.report.rto.lower_ms.reset();
-  EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
-  for (StoredRun& run : sides.base) run.report.rto.lower_ms.reset();
-  EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
+  for (MadeUpRun& run : sides.candidate) run.report.rto.lower_ms.reset();
+  EXPECT_EQ(compare(sides).outcome, Verdict::unknown);
+  for (MadeUpRun& run : sides.base) run.report.rto.lower_ms.reset();
+  EXPECT_EQ(compare(sides).outcome, Verdict::unknown);
   sides = ten_each({}, {}, 1, 14);
-  for (StoredRun& run : sides.candidate) run.report.rto.redundancy_ms.reset();
-  EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
+  for (MadeUpRun& run : sides.candidate) run.report.rto.redundancy_ms.reset();
+  EXPECT_EQ(compare(sides).outcome, Verdict::unknown);
   sides = ten_each({}, {}, 1, 14);
-  for (StoredRun& run : sides.candidate) run.report.rpo.acknowledged = 0;
-  EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
+  for (MadeUpRun& run : sides.candidate) run.report.rpo.acknowledged = 0;
+  EXPECT_EQ(compare(sides).outcome, Verdict::unknown);
 }
 
 // Half of the candidate's runs know nothing: the other half does not speak for them.
@@ -137,12 +137,11 @@ TEST(Compare, AMeasureThatSomeRunsLackIsUnknown) {
     for (std::size_t i = 0; i < 14; ++i) defect(sides.candidate[i].report);
     return compare(sides);
   };
-  EXPECT_EQ(planted([](RunReport&) {}).outcome, CompareOutcome::no_regression);
-  EXPECT_EQ(planted([](RunReport& r) { r.rto.lower_ms.reset(); }).outcome, CompareOutcome::unknown);
-  EXPECT_EQ(planted([](RunReport& r) { r.rto.redundancy_ms.reset(); }).outcome,
-            CompareOutcome::unknown);
+  EXPECT_EQ(planted([](RunReport&) {}).outcome, Verdict::pass);
+  EXPECT_EQ(planted([](RunReport& r) { r.rto.lower_ms.reset(); }).outcome, Verdict::unknown);
+  EXPECT_EQ(planted([](RunReport& r) { r.rto.redundancy_ms.reset(); }).outcome, Verdict::unknown);
   const ComparisonReport report = planted([](RunReport& r) { r.rpo.acknowledged = 0; });
-  EXPECT_EQ(report.outcome, CompareOutcome::unknown);
+  EXPECT_EQ(report.outcome, Verdict::unknown);
   EXPECT_THAT(measure_of(report.scenarios[0], "acknowledged writes lost").note,
               HasSubstr("not measured in 14 of 28 runs"));
 }
@@ -150,29 +149,29 @@ TEST(Compare, AMeasureThatSomeRunsLackIsUnknown) {
 // Planted: a few that never came back, which no median shows.
 TEST(Compare, OneRunThatNeverComesBackIsNoPass) {
   Sides sides = ten_each({}, {}, 1, 14);
-  ASSERT_EQ(compare(sides).outcome, CompareOutcome::no_regression);
-  const auto never_back = [](StoredRun& run) {
+  ASSERT_EQ(compare(sides).outcome, Verdict::pass);
+  const auto never_back = [](MadeUpRun& run) {
     run.report.rto.upper_ms.reset();
     run.report.verdict = RunVerdict::violated;
   };
   never_back(sides.candidate[2]);
   const ComparisonReport report = compare(sides);
-  EXPECT_EQ(report.outcome, CompareOutcome::unknown);
+  EXPECT_EQ(report.outcome, Verdict::unknown);
   EXPECT_THAT(report.scenarios[0].reasons,
               Contains(HasSubstr("did not recover by itself in 1 of 14 runs (base: 0 of 14)")));
   // As often as before is no worse.
   never_back(sides.base[7]);
-  EXPECT_EQ(compare(sides).outcome, CompareOutcome::no_regression);
+  EXPECT_EQ(compare(sides).outcome, Verdict::pass);
 }
 
 TEST(Compare, WhatNeverRecoversIsARegression) {
   Sides sides = ten_each({}, {});
-  for (StoredRun& run : sides.candidate) {
+  for (MadeUpRun& run : sides.candidate) {
     run.report.rto.lower_ms = 300'000;
     run.report.rto.upper_ms.reset();
   }
   const ComparisonReport report = compare(sides);
-  EXPECT_EQ(measure_of(report.scenarios[0], "users cut off").outcome, CompareOutcome::regression);
+  EXPECT_EQ(measure_of(report.scenarios[0], "users cut off").outcome, Verdict::fail);
   EXPECT_THAT(render(report), HasSubstr("not recovered"));
   const auto json = nlohmann::json::parse(render_json(report));
   EXPECT_TRUE(json["scenarios"][0]["measures"][0]["shift"]["upper"].is_null());
@@ -181,22 +180,22 @@ TEST(Compare, WhatNeverRecoversIsARegression) {
 TEST(Compare, NoOutageOnBothSidesIsNoRegression) {
   Sides sides = ten_each({}, {}, 1, 14);
   for (auto* side : {&sides.base, &sides.candidate})
-    for (StoredRun& run : *side) {
+    for (MadeUpRun& run : *side) {
       run.report.rto.outage_observed = false;
       run.report.rto.lower_ms = run.report.rto.upper_ms = 0;
     }
-  EXPECT_EQ(compare(sides).outcome, CompareOutcome::no_regression);
-  for (StoredRun& run : sides.candidate) {
+  EXPECT_EQ(compare(sides).outcome, Verdict::pass);
+  for (MadeUpRun& run : sides.candidate) {
     run.report.rto.outage_observed = true;
     run.report.rto.lower_ms = 900;
     run.report.rto.upper_ms = 1100;
   }
-  EXPECT_EQ(compare(sides).outcome, CompareOutcome::regression);
+  EXPECT_EQ(compare(sides).outcome, Verdict::fail);
 }
 
 TEST(Compare, DifferencesAroundTheRunsComeFirst) {
   Sides sides = ten_each({}, {});
-  for (StoredRun& run : sides.candidate) {
+  for (MadeUpRun& run : sides.candidate) {
     run.environment["version: drbd@prod"] = "9.2.12";
     run.environment["node: prod drbd-options r0 options on-no-quorum"] = "io-error";
   }
@@ -206,21 +205,21 @@ TEST(Compare, DifferencesAroundTheRunsComeFirst) {
               AllOf(HasSubstr("version: drbd@prod             base 9.2.10 · candidate 9.2.12"),
                     HasSubstr("base not recorded")));
   EXPECT_LT(text.find("9.2.12"), text.find("users cut off"));
-  EXPECT_NE(report.outcome, CompareOutcome::regression);
+  EXPECT_NE(report.outcome, Verdict::fail);
 }
 
 TEST(Compare, AnotherTestIsNeverAPass) {
   Sides sides = ten_each({}, {}, 1, 14);
-  for (StoredRun& run : sides.candidate) run.environment["scenario: faults.0.hold"] = "5s";
-  ASSERT_EQ(compare(sides).outcome, CompareOutcome::unknown);
+  for (MadeUpRun& run : sides.candidate) run.environment["scenario: faults.0.hold"] = "5s";
+  ASSERT_EQ(compare(sides).outcome, Verdict::unknown);
   EXPECT_THAT(compare(sides).scenarios[0].reasons[0], HasSubstr("not runs of the same test"));
   CompareSettings settings;
   settings.accept_scenario_changes = true;
-  EXPECT_EQ(compare(sides, settings).outcome, CompareOutcome::no_regression);
+  EXPECT_EQ(compare(sides, settings).outcome, Verdict::pass);
   // Titles and limits change nothing that happens.
   sides = ten_each({}, {}, 1, 14);
-  for (StoredRun& run : sides.candidate) run.environment["scenario: expect.rto_max"] = "5s";
-  EXPECT_EQ(compare(sides).outcome, CompareOutcome::no_regression);
+  for (MadeUpRun& run : sides.candidate) run.environment["scenario: expect.rto_max"] = "5s";
+  EXPECT_EQ(compare(sides).outcome, Verdict::pass);
 }
 
 TEST(Compare, AScenarioThatOneSideLacksIsUnknown) {
@@ -229,9 +228,9 @@ TEST(Compare, AScenarioThatOneSideLacksIsUnknown) {
   sides.base.back().report.scenario = "partition";
   const ComparisonReport report = compare(sides);
   ASSERT_THAT(report.scenarios, SizeIs(2));
-  EXPECT_EQ(report.outcome, CompareOutcome::unknown);
+  EXPECT_EQ(report.outcome, Verdict::unknown);
   EXPECT_THAT(report.scenarios[1].reasons, Contains("the candidate has no run of it"));
-  EXPECT_EQ(compare_runs({}, {}, {}).outcome, CompareOutcome::unknown);
+  EXPECT_EQ(compare_runs({}, {}, {}).outcome, Verdict::unknown);
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ ScenarioComparison compare(const ComparedThreshold& base, const ComparedThreshol
 
 TEST(CompareThresholds, TheSameLevelsAreNoRegression) {
   const ScenarioComparison same = compare(searched(6, 7), searched(6, 7));
-  EXPECT_EQ(same.outcome, CompareOutcome::no_regression);
+  EXPECT_EQ(same.outcome, Verdict::pass);
   EXPECT_DOUBLE_EQ(*same.threshold->lower_percent, -100.0 / 7);  // 70 ms held, 80 ms failed
   EXPECT_DOUBLE_EQ(*same.threshold->upper_percent, 100.0 / 7);
   EXPECT_FALSE(same.threshold->better);
@@ -37,7 +37,7 @@ TEST(CompareThresholds, TheSameLevelsAreNoRegression) {
 
 TEST(CompareThresholds, ALevelThatHeldAndBreaksNowIsARegression) {
   const ScenarioComparison worse = compare(searched(6, 7), searched(2, 3));
-  EXPECT_EQ(worse.outcome, CompareOutcome::regression);
+  EXPECT_EQ(worse.outcome, Verdict::fail);
   EXPECT_DOUBLE_EQ(*worse.threshold->lower_percent, 100 * 30.0 / 70);
   EXPECT_THAT(worse.reasons,
               testing::ElementsAre(HasSubstr("breaks at a level at which the base held")));
@@ -47,67 +47,67 @@ TEST(CompareThresholds, WhereLessIsWorseTheDirectionTurns) {
   ComparedThreshold base = searched(6, 5);  // held at 70, failed at 60
   ComparedThreshold candidate = searched(9, 8);
   base.report.threshold->more_is_worse = candidate.report.threshold->more_is_worse = false;
-  EXPECT_EQ(compare(base, candidate).outcome, CompareOutcome::regression);
+  EXPECT_EQ(compare(base, candidate).outcome, Verdict::fail);
   const ScenarioComparison better = compare(candidate, base);
-  EXPECT_EQ(better.outcome, CompareOutcome::no_regression);
+  EXPECT_EQ(better.outcome, Verdict::pass);
   EXPECT_TRUE(better.threshold->better);
 }
 
 TEST(CompareThresholds, ASmallOrCoarseDifferenceIsNotARegression) {
-  EXPECT_EQ(compare(searched(6, 7), searched(4, 6)).outcome, CompareOutcome::unknown);  // 0 to 43 %
+  EXPECT_EQ(compare(searched(6, 7), searched(4, 6)).outcome, Verdict::unknown);  // 0 to 43 %
   CompareSettings wide;
   wide.rule_out = Tolerance{50, 0};
-  EXPECT_EQ(compare(searched(6, 7), searched(4, 6), wide).outcome, CompareOutcome::no_regression);
+  EXPECT_EQ(compare(searched(6, 7), searched(4, 6), wide).outcome, Verdict::pass);
   wide.tolerance = {45, 0};
-  EXPECT_NE(compare(searched(6, 7), searched(2, 3), wide).outcome, CompareOutcome::regression);
+  EXPECT_NE(compare(searched(6, 7), searched(2, 3), wide).outcome, Verdict::fail);
 }
 
 TEST(CompareThresholds, EndsOfTheRange) {
   const auto never = searched(9, std::nullopt, SearchEnd::never_broke);
   const auto always = searched(std::nullopt, 0, SearchEnd::always_broke);
-  EXPECT_EQ(compare(never, never).outcome, CompareOutcome::no_regression);
-  EXPECT_EQ(compare(always, always).outcome, CompareOutcome::unknown);
-  EXPECT_EQ(compare(never, searched(6, 7)).outcome, CompareOutcome::regression);
+  EXPECT_EQ(compare(never, never).outcome, Verdict::pass);
+  EXPECT_EQ(compare(always, always).outcome, Verdict::unknown);
+  EXPECT_EQ(compare(never, searched(6, 7)).outcome, Verdict::fail);
   EXPECT_TRUE(compare(searched(6, 7), never).threshold->better);
-  EXPECT_EQ(compare(searched(6, 7), always).outcome, CompareOutcome::regression);
+  EXPECT_EQ(compare(searched(6, 7), always).outcome, Verdict::fail);
   // Tried less far than the base held, and it held: nothing is proven.
   EXPECT_EQ(compare(never, searched(3, std::nullopt, SearchEnd::never_broke)).outcome,
-            CompareOutcome::unknown);
+            Verdict::unknown);
 }
 
 TEST(CompareThresholds, WhatIsNotProvenIsUnknown) {
   ComparedThreshold guessed = searched(2, 3);
   guessed.report.threshold->result.confirmed = false;
   const ScenarioComparison comparison = compare(searched(6, 7), guessed);
-  EXPECT_EQ(comparison.outcome, CompareOutcome::unknown);
+  EXPECT_EQ(comparison.outcome, Verdict::unknown);
   EXPECT_THAT(comparison.reasons.at(0), HasSubstr("not confirmed by 2 trials"));
   for (const SearchEnd end : {SearchEnd::open, SearchEnd::noisy, SearchEnd::incomplete}) {
-    EXPECT_EQ(compare(searched(6, 7, end), searched(6, 7)).outcome, CompareOutcome::unknown);
-    EXPECT_EQ(compare(searched(6, 7), searched(2, 3, end)).outcome, CompareOutcome::unknown);
+    EXPECT_EQ(compare(searched(6, 7, end), searched(6, 7)).outcome, Verdict::unknown);
+    EXPECT_EQ(compare(searched(6, 7), searched(2, 3, end)).outcome, Verdict::unknown);
   }
   ComparedThreshold dirty = searched(6, 7);
   dirty.report.dirty = true;
-  EXPECT_EQ(compare(searched(6, 7), dirty).outcome, CompareOutcome::unknown);
+  EXPECT_EQ(compare(searched(6, 7), dirty).outcome, Verdict::unknown);
 }
 
 TEST(CompareThresholds, AnotherSearchIsNoComparison) {
   ComparedThreshold other = searched(6, 7);
   other.environments[0]["scenario: threshold.resolution"] = "5ms";  // only finer
-  EXPECT_EQ(compare(searched(6, 7), other).outcome, CompareOutcome::no_regression);
+  EXPECT_EQ(compare(searched(6, 7), other).outcome, Verdict::pass);
   other.environments[0]["scenario: load.0.rate"] = "50Hz";
-  EXPECT_EQ(compare(searched(6, 7), other).outcome, CompareOutcome::unknown);
+  EXPECT_EQ(compare(searched(6, 7), other).outcome, Verdict::unknown);
   CompareSettings accept;
   accept.accept_scenario_changes = true;
-  EXPECT_EQ(compare(searched(6, 7), other, accept).outcome, CompareOutcome::no_regression);
+  EXPECT_EQ(compare(searched(6, 7), other, accept).outcome, Verdict::pass);
   ComparedThreshold words = searched(6, 7);
   words.report.threshold->broken_when = "users cut off for more than 60 s";
-  EXPECT_EQ(compare(searched(6, 7), words).outcome, CompareOutcome::unknown);
+  EXPECT_EQ(compare(searched(6, 7), words).outcome, Verdict::unknown);
 }
 
 TEST(CompareThresholds, AMissingSearchIsUnknownAndADoubleOneIsRefused) {
   ComparisonReport report;
   ASSERT_TRUE(compare_thresholds({searched(6, 7)}, {}, report));
-  EXPECT_EQ(report.outcome, CompareOutcome::unknown);
+  EXPECT_EQ(report.outcome, Verdict::unknown);
   EXPECT_THAT(report.scenarios.at(0).reasons.at(0), HasSubstr("the candidate has no search"));
   ComparisonReport twice;
   const Status status =

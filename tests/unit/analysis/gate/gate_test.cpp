@@ -74,21 +74,21 @@ TEST(Gate, BeforeAnUpgradeItIsOpenWithEnoughRuns) {
   gate.repeats = 2;
   gate.plan = plan_gate({gated("kill")}, {run("1", "kill", kNew)}, kToday);
   judge_gate(gate);
-  EXPECT_EQ(gate.outcome, GateOutcome::unknown);
+  EXPECT_EQ(gate.outcome, Verdict::unknown);
   gate.plan = plan_gate({gated("kill")}, {run("1", "kill", kNew), run("2", "kill", kNew)}, kToday);
   judge_gate(gate);
-  EXPECT_EQ(gate.outcome, GateOutcome::open);
+  EXPECT_EQ(gate.outcome, Verdict::pass);
 }
 
 TEST(Gate, ACheckThatDidNotPassOutweighsAGoodComparison) {
   LintRule rule{};
   rule.id = "drbd.broken";
   rule.severity = LintSeverity::error;
-  for (const auto& [state, expected] : {std::pair{LintOutcome::State::found, GateOutcome::shut},
-                                        {LintOutcome::State::unknown, GateOutcome::unknown},
-                                        {LintOutcome::State::passed, GateOutcome::open}}) {
+  for (const auto& [state, expected] : {std::pair{LintOutcome::State::found, Verdict::fail},
+                                        {LintOutcome::State::unknown, Verdict::unknown},
+                                        {LintOutcome::State::passed, Verdict::pass}}) {
     GateReport gate;
-    gate.comparison.emplace().outcome = CompareOutcome::no_regression;
+    gate.comparison.emplace().outcome = Verdict::pass;
     gate.check.outcomes.emplace_back(rule, Look(), LintFacts()).state = state;
     judge_gate(gate);
     EXPECT_EQ(gate.outcome, expected);
@@ -100,10 +100,10 @@ TEST(Gate, AfterAnUpgradeTheComparisonDecides) {
   gate.repeats = 1;
   gate.plan = plan_gate({gated("kill")}, {run("1", "kill", kOld), run("2", "kill", kNew)}, kToday);
   judge_gate(gate);
-  EXPECT_EQ(gate.outcome, GateOutcome::unknown) << "nothing was compared";
-  for (const auto& [compared, expected] : {std::pair{CompareOutcome::regression, GateOutcome::shut},
-                                           {CompareOutcome::no_regression, GateOutcome::open},
-                                           {CompareOutcome::unknown, GateOutcome::unknown}}) {
+  EXPECT_EQ(gate.outcome, Verdict::unknown) << "nothing was compared";
+  for (const auto& [compared, expected] : {std::pair{Verdict::fail, Verdict::fail},
+                                           {Verdict::pass, Verdict::pass},
+                                           {Verdict::unknown, Verdict::unknown}}) {
     gate.comparison.emplace().outcome = compared;
     judge_gate(gate);
     EXPECT_EQ(gate.outcome, expected);

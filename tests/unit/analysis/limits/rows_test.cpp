@@ -9,7 +9,7 @@
 #include "harness/execution/suite/whole_price.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
-#include "reports/json/night.h"
+#include "reports/json/night_metrics.h"
 #include "reports/render.h"
 #include "tests/mocks/fake_root.h"
 #include "tests/unit/analysis/remedy/remedy_testing.h"

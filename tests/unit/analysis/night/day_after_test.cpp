@@ -3,7 +3,7 @@
 
 #include "harness/analysis/night/findings.h"
 #include "harness/analysis/trend/trend.h"
-#include "reports/json/night.h"
+#include "reports/json/night_metrics.h"
 #include "reports/pages/emergency.h"
 #include "reports/pages/situation.h"
 #include "reports/render.h"
@@ -42,7 +42,7 @@ TEST(DayAfter, EachMoveIsNewsForOneNight) {
     Situation now;
     now.primary = primary;
     note_move(night, now, pair_of_nodes());
-    before = parse_night(render_json(night), "night").value();
+    before = night_from(Json::parse(render_json(night)), "night");
     told.push_back(!bad_news(before).empty());
   }
   EXPECT_EQ(told, std::vector({false, true, false, false, false, true}));

@@ -6,10 +6,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/analysis/archive/results.h"
 #include "harness/analysis/night/tell.h"
+#include "harness/analysis/table/summary.h"
 #include "harness/foundation/core/files.h"
-#include "reports/json/night.h"
+#include "reports/json/night_metrics.h"
 #include "reports/pages/night_words.h"
 #include "reports/render.h"
 #include "tests/mocks/marked_words.h"
@@ -216,7 +216,8 @@ TEST(Night, SaysWhatCouldNotBeJudged) {
   NightReport report = night({unclear});
   EXPECT_THAT(night_text(report, Language::english),
               HasSubstr("could not be judged: rpo, converged"));
-  EXPECT_EQ(parse_night(render_json(report), "night")->runs[0].run.not_judged, unclear.not_judged);
+  EXPECT_EQ(night_from(Json::parse(render_json(report)), "night").runs[0].run.not_judged,
+            unclear.not_judged);
   report.runs[0].run.aborted = "stopped by the user";
   EXPECT_THAT(night_text(report, Language::english),
               AllOf(HasSubstr("stopped by the user"), Not(HasSubstr("could not be judged"))));
@@ -248,9 +249,9 @@ TEST(Night, IsReadBackAsItWas) {
   const fs::path night_folder = folder.path() / report.night_id;
   ASSERT_TRUE(make_directories(night_folder));
   ASSERT_TRUE(write_report(night_folder, "night", report, Language::german));
-  const auto back = parse_night(read_file(night_folder / kNightFile).value(), night_folder);
-  ASSERT_TRUE(back);
-  EXPECT_EQ(render_json(*back), render_json(report));
+  const auto back =
+      night_from(Json::parse(read_file(night_folder / kNightFile).value()), night_folder);
+  EXPECT_EQ(render_json(back), render_json(report));
 }
 
 TEST(Night, EverySentenceIsInTheCatalogue) {
@@ -271,7 +272,7 @@ TEST(Night, EverySentenceIsInTheCatalogue) {
       std::erase_if(words, [](const std::string& word) {
         return word == "a" || word == "b" || word == "home" || word == "became";
       });
-      EXPECT_THAT(words, IsEmpty()) << not_run_name(reason);
+      EXPECT_THAT(words, IsEmpty()) << name_of(reason);
     }
   }
 }
@@ -386,7 +387,7 @@ TEST(NightRehearsal, AStandbyThatCannotTakeOverIsTheHeadline) {
   night.ended_utc = failed.started_utc;
   night.runs = {night_run(failed, {})};
   judge_night(night);
-  night = parse_night(render(night, {Format::json}), "/runs/night").value();
+  night = night_from(Json::parse(render(night, {Format::json})), "/runs/night");
   EXPECT_EQ(event_of(night), NotifyConfig::Event::bad);
   EXPECT_THAT(night_text(night, Language()), testing::StartsWith("The standby could not"));
   EXPECT_THAT(night_text(night, Language()), HasSubstr("3 files are missing"));
@@ -397,7 +398,7 @@ TEST(NightRehearsal, CoverageIsKeptAndReachesTheMetrics) {
   found.compared_share = 0.25;
   found.differing_bytes = 4096;
   std::vector<RunSummary> past{run("rehearsal", 9), run("a", 10)};
-  past[0].rehearsal = past_rehearsal_from(past_rehearsal_json(found));
+  past[0].rehearsal = json_as<PastRehearsal>(json_of(found));
   NightReport night;
   night.cluster = "home";
   const std::string partly = render_night_metrics(night, past);

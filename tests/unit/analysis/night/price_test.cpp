@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/analysis/archive/cost/price_list.h"
 #include "harness/analysis/night/plan.h"
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/foundation/core/files.h"
 #include "tests/mocks/shipped_catalogue.h"
 #include "tests/mocks/temp_folder.h"
@@ -83,19 +83,16 @@ TEST_F(RunPrice, OtherFaultsCostNoActivityLog) {
 
 TEST_F(RunPrice, AnUnknownLineIsLearnedFromAnEarlierRun) {
   cluster_ = usual_cluster();
-  const testing_support::TempFolder runs;
-  EXPECT_EQ(one_copy_words(PriceList(runs.path(), cluster_).of(shipped("kill-prod"))), "unknown");
+  EXPECT_EQ(one_copy_words(estimate_impact(shipped("kill-prod"), cluster_, {})), "unknown");
   const nlohmann::json result{{"cluster", cluster_.name},
                               {"scenario", "kill-prod"},
                               {"price", price_to_json(price("kill-prod", {cost("r0", "", 600)}))},
                               {"resync", {{"bytes", 60 << 20}, {"took_ms", 60'000}}},
                               {"rto", {{"upper_ms", 50'000}, {"outage_observed", true}}}};
-  ASSERT_TRUE(make_directories(runs.path() / "first"));
-  ASSERT_TRUE(write_file_atomic(runs.path() / "first" / "result.json", result.dump()));
-  const PriceList prices(runs.path(), cluster_);
-  EXPECT_EQ(prices.of(shipped("power-cycle-prod")).resync_min, 10min);
-  EXPECT_EQ(prices.earlier("kill-prod").outage, 50s);
-  EXPECT_EQ(prices.earlier("power-cycle-prod").outage, std::nullopt);
+  const std::vector<RunSummary> past{summary_of(result)};
+  EXPECT_EQ(estimate_impact(shipped("power-cycle-prod"), cluster_, past).resync_min, 10min);
+  EXPECT_EQ(earlier_runs(past, "kill-prod").outage, 50s);
+  EXPECT_EQ(earlier_runs(past, "power-cycle-prod").outage, std::nullopt);
 }
 
 TEST_F(RunPrice, ANightBeginsNoRunWhoseResyncOutlastsItsWindow) {

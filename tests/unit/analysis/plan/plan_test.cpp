@@ -14,46 +14,46 @@ using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 
-AssessedRun power_cut(double outage_s, double upload_ms = 200) {
-  AssessedRun run = mocks::quiet_run({NeedKind::data_power, "prod", {}}, mocks::homelab_cluster());
+MadeUpRun power_cut(double outage_s, double upload_ms = 200) {
+  MadeUpRun run = mocks::quiet_run({NeedKind::data_power, "prod", {}}, mocks::homelab_cluster());
   mocks::outage(run, RecoveredBy::itself, outage_s * 1000, outage_s * 1000);
-  ProbeLatency& latency = run.run.report.latencies.emplace_back();
+  ProbeLatency& latency = run.report.latencies.emplace_back();
   latency.probe = "webdav.write";
   latency.before.p50 = {upload_ms, upload_ms};
   return run;
 }
 
-AssessedRun ended_by_test(double outage_s, double held_s) {
-  AssessedRun run = power_cut(outage_s);
-  run.run.report.rto.ended_by_test_ms = held_s * 1000;
+MadeUpRun ended_by_test(double outage_s, double held_s) {
+  MadeUpRun run = power_cut(outage_s);
+  run.report.rto.ended_by_test_ms = held_s * 1000;
   return run;
 }
 
-AssessedRun losing(AssessedRun run) {
-  run.run.report.rpo.lost = 40;
-  run.run.report.rpo.seconds = 30;
+MadeUpRun losing(MadeUpRun run) {
+  run.report.rpo.lost = 40;
+  run.report.rpo.seconds = 30;
   return run;
 }
 
-AssessedRun noticed_within(double drbd_s, AssessedRun run) {
-  Prediction& notice = run.run.report.predictions.emplace_back();
+MadeUpRun noticed_within(double drbd_s, MadeUpRun run) {
+  Prediction& notice = run.report.predictions.emplace_back();
   notice.name = Msg::pred_drbd;
   notice.upper_ms = drbd_s * 1000;
   return run;
 }
 
-AssessedRun with_eviction(std::optional<double> measured_ms, AssessedRun run) {
-  Prediction& eviction = run.run.report.predictions.emplace_back();
+MadeUpRun with_eviction(std::optional<double> measured_ms, MadeUpRun run) {
+  Prediction& eviction = run.report.predictions.emplace_back();
   eviction.name = Msg::pred_evicts;
   eviction.measured_upper_ms = measured_ms;
   return run;
 }
 
-PlanStep judged(const AssessedRun& before, const AssessedRun& after) {
+PlanStep judged(const MadeUpRun& before, const MadeUpRun& after) {
   PlanStep planned;
   planned.step.remedy.name = planned.folder = "step";
   planned.step.remedy.title = {"A <step>", "Ein Schritt"};
-  judge_plan_step(planned, {before}, {after});
+  judge_plan_step(planned, rows_of({before}), rows_of({after}));
   return planned;
 }
 
@@ -66,8 +66,8 @@ TEST(PlanReport, OnlyAClearDifferenceCounts) {
 }
 
 TEST(PlanReport, TimesWhoseBoundsOverlapAreTheSame) {
-  AssessedRun vague = power_cut(4);
-  vague.run.report.rto.upper_ms = 12'000;
+  MadeUpRun vague = power_cut(4);
+  vague.report.rto.upper_ms = 12'000;
   EXPECT_EQ(judged(power_cut(11), vague).state, StepState::nothing);
   EXPECT_EQ(judged(vague, power_cut(11)).state, StepState::nothing);
   EXPECT_EQ(judged(power_cut(20), vague).state, StepState::helps);
@@ -75,15 +75,15 @@ TEST(PlanReport, TimesWhoseBoundsOverlapAreTheSame) {
 
 // A placebo on a twin had these two outages, while DRBD noticed the cut after 13 s in both runs.
 TEST(PlanReport, TheMomentOfTheFaultIsNeitherGainNorPrice) {
-  const AssessedRun lucky = noticed_within(24.75, power_cut(6.9));
-  const AssessedRun unlucky = noticed_within(24.75, power_cut(11.8));
+  const MadeUpRun lucky = noticed_within(24.75, power_cut(6.9));
+  const MadeUpRun unlucky = noticed_within(24.75, power_cut(11.8));
   EXPECT_EQ(judged(unlucky, lucky).state, StepState::nothing);
   PlanReport report;
   report.steps = {judged(lucky, unlucky)};
   EXPECT_EQ(report.steps[0].state, StepState::nothing);
   EXPECT_THAT(render(report, {Format::html}), HasSubstr("can make a difference of 24.8 s"));
 
-  const AssessedRun slow = noticed_within(24.75, power_cut(40));
+  const MadeUpRun slow = noticed_within(24.75, power_cut(40));
   EXPECT_EQ(judged(slow, lucky).state, StepState::helps);
   report.steps = {judged(lucky, slow)};
   EXPECT_EQ(report.steps[0].state, StepState::worse);
@@ -116,8 +116,8 @@ TEST(PlanReport, OnlyTimersThatUsersWaitedForHideADifference) {
 
 TEST(PlanReport, ALuckyReconnectIsNoGainButAShorterResyncIs) {
   const auto restored_after = [](double ms) {
-    AssessedRun run = power_cut(8);
-    run.run.report.rto.redundancy_ms = Bounds{20'000 + ms, 20'000 + ms, 20'000};
+    MadeUpRun run = power_cut(8);
+    run.report.rto.redundancy_ms = Bounds{20'000 + ms, 20'000 + ms, 20'000};
     return run;
   };
   EXPECT_EQ(judged(restored_after(9000), restored_after(2000)).state, StepState::nothing);
@@ -125,31 +125,31 @@ TEST(PlanReport, ALuckyReconnectIsNoGainButAShorterResyncIs) {
 }
 
 TEST(PlanReport, AStepIsNotChargedWithTheSlowUploadsOfAnEarlierOne) {
-  AssessedRun first = power_cut(30, 40);
-  first.run.folder = "as-it-is/1";
-  AssessedRun durable = power_cut(30, 240);
-  durable.run.folder = "durable/1";
-  durable.run.report.scenario = "another";
+  MadeUpRun first = power_cut(30, 40);
+  first.folder = "as-it-is/1";
+  MadeUpRun durable = power_cut(30, 240);
+  durable.folder = "durable/1";
+  durable.report.scenario = "another";
   PlanStep planned;
-  judge_plan_step(planned, {first, durable}, {power_cut(30, 240)});
+  judge_plan_step(planned, rows_of({first, durable}), rows_of({power_cut(30, 240)}));
   EXPECT_EQ(planned.upload_before_ms, 240);
   EXPECT_EQ(planned.state, StepState::nothing);
 }
 
 TEST(PlanReport, OneRunWithSlowUploadsIsNoPrice) {
-  AssessedRun slow = power_cut(30, 500);
-  slow.run.report.scenario = "another";
+  MadeUpRun slow = power_cut(30, 500);
+  slow.report.scenario = "another";
   PlanStep planned;
-  judge_plan_step(planned, {power_cut(30, 150)}, {power_cut(30, 160), slow});
+  judge_plan_step(planned, rows_of({power_cut(30, 150)}), rows_of({power_cut(30, 160), slow}));
   EXPECT_EQ(planned.upload_ms, 330);
   EXPECT_EQ(planned.upload, Change::same);
-  judge_plan_step(planned, {power_cut(30, 150)}, {power_cut(30, 400), slow});
+  judge_plan_step(planned, rows_of({power_cut(30, 150)}), rows_of({power_cut(30, 400), slow}));
   EXPECT_EQ(planned.upload, Change::worse);
 }
 
 TEST(PlanReport, SparingUploadsASecondOutageHelps) {
-  AssessedRun twice = power_cut(30);
-  OutageResult& second = twice.run.report.outages.emplace_back();
+  MadeUpRun twice = power_cut(30);
+  OutageResult& second = twice.report.outages.emplace_back();
   second.number = 2;
   second.lower_ms = second.upper_ms = 25e3;
   second.outage_observed = true;
@@ -164,11 +164,11 @@ TEST(PlanReport, HowLongTheTestHeldItsFaultIsNoGain) {
 }
 
 TEST(PlanReport, HarmOutweighsAnyGain) {
-  AssessedRun unsafe = power_cut(5);
-  unsafe.run.report.cluster_class = ClusterClass::unsafe;
-  AssessedRun dirty = power_cut(5);
-  dirty.run.report.verdict = RunVerdict::dirty;
-  for (const AssessedRun& after : {unsafe, dirty, losing(power_cut(5))}) {
+  MadeUpRun unsafe = power_cut(5);
+  unsafe.report.cluster_class = ClusterClass::unsafe;
+  MadeUpRun dirty = power_cut(5);
+  dirty.report.verdict = RunVerdict::dirty;
+  for (const MadeUpRun& after : {unsafe, dirty, losing(power_cut(5))}) {
     PlanReport report;
     report.steps = {judged(power_cut(60), after)};
     EXPECT_EQ(report.steps[0].state, StepState::harms);
@@ -178,12 +178,12 @@ TEST(PlanReport, HarmOutweighsAnyGain) {
 }
 
 TEST(PlanReport, WhatWasNotMeasuredIsNoGainAndNoNothing) {
-  AssessedRun unread = power_cut(30);
-  unread.run.report.rpo.unaudited = 3;
+  MadeUpRun unread = power_cut(30);
+  unread.report.rpo.unaudited = 3;
   EXPECT_EQ(judged(losing(power_cut(30)), unread).state, StepState::unclear);
-  AssessedRun inconclusive = power_cut(5);
-  inconclusive.run.report.aborted = "stopped";
-  inconclusive.run.report.verdict = RunVerdict::inconclusive;
+  MadeUpRun inconclusive = power_cut(5);
+  inconclusive.report.aborted = "stopped";
+  inconclusive.report.verdict = RunVerdict::inconclusive;
   EXPECT_EQ(judged(power_cut(30), inconclusive).state, StepState::unclear);
 }
 

@@ -9,7 +9,7 @@
 #include "harness/analysis/night/tell.h"
 #include "harness/analysis/run/to_accept.h"
 #include "harness/analysis/trend/trend.h"
-#include "reports/json/night.h"
+#include "reports/json/night_metrics.h"
 #include "reports/pages/night_words.h"
 #include "reports/render.h"
 #include "tests/mocks/marked_words.h"
@@ -179,9 +179,8 @@ TEST(Acceptance, ANightIsRedOnlyForWhatIsWorse) {
   nights[0].runs[0].can_be_accepted = true;
   EXPECT_THAT(render(nights[0]), HasSubstr("ernstfall accept /runs/kill-prod"));
   for (const NightReport& night : nights) {
-    const auto back = parse_night(render_json(night), night.night_id);
-    ASSERT_TRUE(back);
-    EXPECT_EQ(render_json(*back), render_json(night));
+    const auto back = night_from(Json::parse(render_json(night)), night.night_id);
+    EXPECT_EQ(render_json(back), render_json(night));
     auto words = mocks::unmarked_words(render(night, {Format::html, Language::marked}));
     std::erase_if(words, [](const std::string& word) {
       return std::string("accept runs kill-prod homelab no fencing yet availability rto")
@@ -194,7 +193,7 @@ TEST(Acceptance, ANightIsRedOnlyForWhatIsWorse) {
 TEST(Acceptance, TheTrendShowsItAndIsNotAlarmed) {
   const RunSummary accepted = past(run_with({.rto_max = std::chrono::seconds(120)}), 1);
   const auto trend = [](const RunSummary& run) {
-    return render(trend_of("homelab", {run}, {}, {}, run.started_utc));
+    return render(trend_of({"homelab", {run}, {}, {}}, run.started_utc));
   };
   EXPECT_THAT(trend(accepted),
               AllOf(HasSubstr("GOOD"), HasSubstr("VIOLATED"), HasSubstr("no worse than you")));

@@ -70,14 +70,14 @@ TEST(AnswersDuringFault, LatencyIsThatOfTheReport) {
   report.faults[0].undo_begin_at = seconds_ns(50);
   Threshold threshold;
   threshold.latency = std::chrono::milliseconds(39);
-  EXPECT_EQ(judge_trial(report, a_minute(), &threshold).outcome, TrialOutcome::broke);
+  EXPECT_EQ(judge_trial(row_of(report, a_minute()), &threshold).outcome, TrialOutcome::broke);
   threshold.latency = std::chrono::milliseconds(41);
-  EXPECT_EQ(judge_trial(report, a_minute(), &threshold).outcome, TrialOutcome::held);
+  EXPECT_EQ(judge_trial(row_of(report, a_minute()), &threshold).outcome, TrialOutcome::held);
   for (ProbeLatency& probe : report.latencies) {
     probe.during = {};
     probe.during.answers = 2;
   }
-  EXPECT_EQ(judge_trial(report, a_minute(), &threshold).outcome, TrialOutcome::unclear);
+  EXPECT_EQ(judge_trial(row_of(report, a_minute()), &threshold).outcome, TrialOutcome::unclear);
 }
 
 TEST(Trial, ALevelThatFailedBeforeTheNodeUndidItHasBroken) {
@@ -86,7 +86,7 @@ TEST(Trial, ALevelThatFailedBeforeTheNodeUndidItHasBroken) {
   report.checks = {{"household", Verdict::fail, "HTTP 504", {}}};
   const Threshold threshold;
   const auto outcome = [&threshold](const RunReport& run) {
-    return judge_trial(run, a_minute(), &threshold).outcome;
+    return judge_trial(row_of(run, a_minute()), &threshold).outcome;
   };
   EXPECT_EQ(outcome(report), TrialOutcome::broke);
 

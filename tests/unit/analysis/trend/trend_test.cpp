@@ -136,7 +136,7 @@ std::vector<RunSummary> slower_since_an_upgrade() {
 
 TEST(Trend, AChangeStandsBesideWhatElseChangedThen) {
   const std::vector<RunSummary> runs = slower_since_an_upgrade();
-  const TrendReport trend = trend_of("home", runs, {}, {}, utc_of(36));
+  const TrendReport trend = trend_of({"home", runs, {}, {}}, utc_of(36));
   ASSERT_THAT(trend.scenarios, SizeIs(1));
   const TrendScenario& row = trend.scenarios[0];
   EXPECT_EQ(row.since_utc, utc_of(0));
@@ -159,7 +159,7 @@ TEST(Trend, SlowerAnswersAreFollowedLikeOutages) {
       runs.back().latency_before_ms = 20;
       runs.back().latency_during_ms = (day < 25 ? 60 : slower_ms) + day % 5;
     }
-    return trend_of("home", runs, {}, {}, utc_of(36));
+    return trend_of({"home", runs, {}, {}}, utc_of(36));
   };
   const TrendReport slower = trend_with(600);
   const TrendScenario& row = slower.scenarios.at(0);
@@ -190,7 +190,7 @@ TEST(Trend, TheRunThatMadeItCertainTellsTheNight) {
 TEST(Trend, AnotherTestBeginsAnew) {
   std::vector<RunSummary> runs = slower_since_an_upgrade();
   runs.push_back(kill_run(35, 80, "9.2.11", "60s"));
-  const TrendScenario row = trend_of("home", runs, {}, {}, utc_of(36)).scenarios.at(0);
+  const TrendScenario row = trend_of({"home", runs, {}, {}}, utc_of(36)).scenarios.at(0);
   EXPECT_THAT(row.runs, SizeIs(1));
   EXPECT_EQ(row.other_versions, 34U);
   EXPECT_THAT(row.shifts, IsEmpty());
@@ -199,7 +199,7 @@ TEST(Trend, AnotherTestBeginsAnew) {
 TEST(Trend, AProofSaysWhichVersionsCameAfterIt) {
   std::vector<RunSummary> runs{kill_run(0, 40), kill_run(1, 40, "9.2.11")};
   runs[1].scenario = "other";
-  const TrendReport trend = trend_of("home", runs, {}, {}, utc_of(9));
+  const TrendReport trend = trend_of({"home", runs, {}, {}}, utc_of(9));
   ASSERT_THAT(trend.scenarios, SizeIs(2));
   ASSERT_THAT(trend.scenarios[0].after_proof, SizeIs(1));
   EXPECT_EQ(trend.scenarios[0].after_proof[0].before, "9.2.10");
@@ -222,12 +222,13 @@ TEST(Trend, AnOptionThatIsGoneHasChangedAndAnUnknownNodeHasNot) {
 TEST(Trend, NightsThatNeverBeganAreMissed) {
   std::vector<NightReport> nights;
   for (const int day : {0, 1, 2, 3, 7, 8, 9}) nights.push_back(quiet_night(day));
-  const auto gaps = trend_of("home", {}, nights, {}, utc_of(12)).gaps;
+  const auto gaps = trend_of({"home", {}, nights, {}}, utc_of(12)).gaps;
   ASSERT_THAT(gaps, SizeIs(2));
   EXPECT_EQ(gaps[0].after_utc, utc_of(9));
   EXPECT_EQ(gaps[1].after_utc, utc_of(3));
   EXPECT_EQ(gaps[1].nights, 3U);
-  EXPECT_THAT(trend_of("home", {}, nights, {}, utc_of(10)).gaps, SizeIs(1)) << "tonight's may come";
+  EXPECT_THAT(trend_of({"home", {}, nights, {}}, utc_of(10)).gaps, SizeIs(1))
+      << "tonight's may come";
 }
 
 TEST(TrendDoubt, TwoSlowestNightsInARowAreLookedIntoOnce) {
@@ -250,7 +251,7 @@ TEST(TrendDoubt, TheVerdictOfExtraRunsHoldsUntilTheChartFindsTheShift) {
   NightReport night = quiet_night(26);
   night.doubts = {{"kill-prod", 5, "regression"}};
   const auto after = [&](int day, const NightReport& looked) {
-    return trend_of("home", {all.begin(), all.begin() + day + 1}, {looked}, {}, utc_of(day))
+    return trend_of({"home", {all.begin(), all.begin() + day + 1}, {looked}, {}}, utc_of(day))
         .scenarios[0];
   };
   EXPECT_EQ(after(27, night).slower_since_utc, utc_of(26));
@@ -280,12 +281,12 @@ TEST(TrendDoubt, MoreRunsDecide) {
   const auto answer = [&before](const std::vector<RunSummary>& more) {
     const auto settled = settle_doubt("kill-prod", before, more, mocks::nights_catalogue());
     EXPECT_TRUE(settled) << to_string(settled.error());
-    return settled.value_or(CompareOutcome::unknown);
+    return settled.value_or(Verdict::unknown);
   };
-  EXPECT_EQ(answer(slow), CompareOutcome::regression);
-  EXPECT_EQ(answer(usual), CompareOutcome::no_regression);
+  EXPECT_EQ(answer(slow), Verdict::fail);
+  EXPECT_EQ(answer(usual), Verdict::pass);
   before.insert(before.begin(), make(30, 178));
-  EXPECT_EQ(answer(slow), CompareOutcome::unknown) << "one night in ten has always been like it";
+  EXPECT_EQ(answer(slow), Verdict::unknown) << "one night in ten has always been like it";
 }
 
 TEST(Trend, EverySentenceIsInTheCatalogue) {
@@ -296,7 +297,7 @@ TEST(Trend, EverySentenceIsInTheCatalogue) {
   const PastThreshold limit{"s",     "",    "home", "ha", utc_of(3), "net.delay: delay",
                             "found", "1ms", "2ms"};
   const TrendReport trend =
-      trend_of("home", slower_since_an_upgrade(), nights, {limit}, utc_of(36));
+      trend_of({"home", slower_since_an_upgrade(), nights, {limit}}, utc_of(36));
   for (const std::string& text : {render(trend, {Format::html, Language::marked}),
                                   render(trend, {Format::console, Language::marked})}) {
     auto words = mocks::unmarked_words(text);

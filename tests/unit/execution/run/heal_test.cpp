@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "harness/execution/inject/journal.h"
@@ -305,6 +306,29 @@ class HealClusterTest : public HealTest {
   Result<HealReport> heal_all() { return heal_cluster(sim_.cluster, options_, {}); }
   std::string owed() const { return find_unhealed_run(options_.runs_root, "sim"); }
 };
+
+TEST_F(HealClusterTest, ASettledJournalIsOnlyParsedAgainOnceItChanges) {
+  const auto journal_of = [this](int run) {
+    return options_.runs_root / std::to_string(run) / "journal.jsonl";
+  };
+  const std::string begun = "{\"kind\":\"run-begin\",\"run_id\":\"r\",\"cluster\":\"sim\"}\n";
+  const std::string owing = begun + "{\"kind\":\"undo-planned\",\"id\":3,\"what\":\"x\"}\n";
+  std::string ended = begun + "{\"kind\":\"run-end\"}";
+  ended.resize(owing.size() - 1, ' ');
+  for (int run = 0; run < 60; ++run) {
+    ASSERT_TRUE(make_directories(journal_of(run).parent_path()));
+    std::ofstream(journal_of(run)) << ended << "\n";
+  }
+  const auto owing_runs = [this] { return unhealed_runs(options_.runs_root, "sim"); };
+  EXPECT_THAT(owing_runs(), testing::ElementsAre(old_run()));
+  // With its old time and size, a journal that is parsed again would show.
+  const auto written = std::filesystem::last_write_time(journal_of(7));
+  std::ofstream(journal_of(7)) << owing;
+  std::filesystem::last_write_time(journal_of(7), written);
+  EXPECT_THAT(owing_runs(), testing::ElementsAre(old_run()));
+  std::filesystem::last_write_time(journal_of(7), written + std::chrono::seconds(1));
+  EXPECT_THAT(owing_runs(), testing::UnorderedElementsAre(old_run(), journal_of(7).parent_path()));
+}
 
 TEST_F(HealClusterTest, WhatIsProvenCleanDoesNotRefuseTheNextRun) {
   sim_["prod"].on = false;

@@ -1,0 +1,34 @@
+// select: the runs that are evidence for a scenario on the cluster as it is today. Every command
+// that counts earlier runs asks here. `past` is always one cluster's runs, the oldest first.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "harness/analysis/table/summary.h"
+#include "harness/input/scenario/scenario.h"
+
+namespace ernstfall {
+
+using Versions = std::map<std::string, std::string>;  // "drbd@prod": "8.4.11"
+
+Versions versions_of_run(const RunSummary& run);
+// Ignores versions that only one side has: a node may have been down.
+std::vector<SettingChange> versions_that_differ(const Versions& before, const Versions& now);
+// From the newest run that recorded any.
+Versions newest_versions(const std::vector<RunSummary>& past);
+
+// A run or a cluster without roles fits either direction.
+bool had_primary(const RunSummary& run, const std::string& primary);
+// Whether every word and limit of its scenario was as it is now.
+bool is_made_of(const RunSummary& run, const Scenario& scenario);
+
+// The runs that count, of the scenario as it is now, with today's versions; the oldest first.
+std::vector<const RunSummary*> proofs_of(const Scenario& scenario,
+                                         const std::vector<RunSummary>& past,
+                                         const Versions& today);
+// The newest of that name that counts; nullptr: there is none.
+const RunSummary* newest_proof(const std::vector<RunSummary>& past, const std::string& scenario);
+
+}  // namespace ernstfall
