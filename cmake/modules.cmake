@@ -8,7 +8,7 @@ set(ernstfall_unity_groups
   "cli commands"
   "reports limits"
   "check outage init twin notify remedy analysis"
-  "launch inject path run rehearsal"
+  "launch inject path facts run rehearsal"
   "probes load verdict"
   "cluster config kubernetes scenario suite faults lab"
   "core lang drbd process history http remote")

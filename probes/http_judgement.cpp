@@ -21,6 +21,15 @@ Judgement wrong_status(const HttpResponse& response, std::string_view expected) 
 
 }  // namespace
 
+Meaning meaning_of(const HttpResponse& response) {
+  if (response.certificate_expired) return Meaning::certificate_expired;
+  if (response.untrusted) return Meaning::untrusted;
+  if (response.our_fault || response.unresolved) return Meaning::not_asked;
+  if (!response.completed()) return Meaning::no_answer;
+  if (is_turned_away(response)) return Meaning::turned_away;
+  return says_maintenance(response.body) == true ? Meaning::maintenance : Meaning::answered;
+}
+
 // A plain 403 is also what a web server says of a volume that is gone or read-only.
 bool is_turned_away(const HttpResponse& response) {
   const bool is_ban =

@@ -14,6 +14,19 @@
 
 namespace ernstfall {
 
+// What any answer means, before its status is held against what was asked for.
+enum class Meaning : std::uint8_t {
+  answered,             // the status and the body decide
+  no_answer,            // users get none either, as far as this machine can tell
+  maintenance,          // the status page says that the service is closed on purpose
+  certificate_expired,  // every client refuses it
+  // These say nothing about what users get.
+  turned_away,  // by a rate limit or a ban
+  untrusted,    // users may trust a certificate that this machine does not
+  not_asked,    // this machine could not send the request, or does not know the name
+};
+Meaning meaning_of(const HttpResponse& response);
+
 struct Judgement {
   Outcome outcome = Outcome::failed;
   std::string detail;  // empty when there is nothing to say beyond the status

@@ -34,6 +34,30 @@ Result<nlohmann::json> ask_prometheus(HttpEngine& http, const PrometheusConfig& 
                  why.empty() ? ", and no answer of a Prometheus" : ": " + why);
 }
 
+Result<nlohmann::json> ask_grafana(HttpEngine& http, const GrafanaConfig& grafana,
+                                   const std::string& path, Nanos longest,
+                                   const std::stop_token& stop) {
+  ERNSTFALL_TRY(HttpRequest request, request_with_login(grafana, join_url(grafana.url, path)));
+  ERNSTFALL_TRY(const std::string token, read_secret(grafana.token));
+  if (!token.empty()) request.headers.push_back("Authorization: Bearer " + token);
+  request.timeout = longest;
+  request.max_body_bytes = 16U << 20U;
+  ERNSTFALL_TRY(const HttpResponse response, http.perform(std::move(request), stop));
+  if (!response.completed())
+    return fail_at(Errc::unreachable, grafana.url, "Grafana did not answer: {}", response.error);
+  if (response.status == 401 || response.status == 403)
+    return fail_at(
+        Errc::refused, grafana.url,
+        "HTTP {}: expected a `token` or `user` under `grafana` that may read alert rules",
+        response.status);
+  auto answer = nlohmann::json::parse(response.body, nullptr, false);
+  // Some versions answer a list of rules with 202.
+  if (response.status / 100 != 2 || !answer.is_structured())
+    return fail_at(Errc::protocol, grafana.url, "HTTP {} to {}, expected 200 with Grafana's JSON",
+                   response.status, path);
+  return answer;
+}
+
 std::string prometheus_query(std::string_view promql) {
   return "query?query=" + percent_encode(promql);
 }

@@ -37,7 +37,8 @@ Msg users_sentence(const Situation& situation) {
   const std::optional<bool> served = situation.advice.users_served;
   if (!served) return Msg::now_served_unknown;
   if (*served) return Msg::now_served;
-  return situation.state.service_answers == true && !situation.state.service_is_off_volume
+  return situation.state.service_answers == true && !situation.state.is_in_maintenance &&
+                 !situation.state.service_is_off_volume
              ? Msg::now_read_only_served
              : Msg::now_not_served;
 }

@@ -17,7 +17,7 @@ set(k3d_code lab/k3d/ lab/topologies/k3d harness/execution/faults/docker/ harnes
 set(containers_code harness/analysis/init/draft_containers harness/foundation/node_scripts/engines
                     harness/execution/rehearsal/engine harness/execution/rehearsal/trial/engine)
 set(entry_code remedies/second-ingress/ lab/topologies/stock-k3s)
-set(limits_code harness/analysis/limits/ harness/commands/limits)
+set(limits_code harness/analysis/limits/ harness/execution/facts/resources harness/commands/limits)
 set(assess_code harness/commands/assess harness/analysis/assess/)
 
 set(tier default)
@@ -35,7 +35,7 @@ lab_test(owner 320 owner LOAD machine
          COVERS harness/foundation/node_scripts/ harness/input/kubernetes/ harness/execution/faults/k8s/ harness/execution/rehearsal/pod harness/execution/run/preflight harness/execution/run/state/state
                 lab/k3s lab/kubernetes/ lab/topologies/owner)
 lab_test(stock 900 stock nothing_planted refusals "power_cuts 1" "strands drain-service-node" LOAD machine
-         COVERS harness/execution/path/ harness/analysis/run/path/prediction
+         COVERS harness/execution/path/ harness/execution/facts/read_path harness/analysis/run/path/prediction
                 harness/input/cluster/pod_steering harness/execution/faults/k8s/
                 lab/stock_k3s lab/topologies/stock-k3s)
 lab_test(steps 2000 steps take wrong_keys lost_witness "drops 4 7 8.5" drop_while_joining told_it_was_fenced power_cut roll_back
@@ -47,7 +47,7 @@ set(protection_code harness/execution/run/protection/ harness/execution/faults/n
 lab_test(protection_whole 700 protection answers_pass disk_on_network without_protection attended
          "copy_loses some" copy_is_busy COVERS ${protection_code})
 lab_test(every_fault 530 faults COVERS harness/execution/faults/ tests/e2e/faults.tsv)
-lab_test(check_every_rule 320 check COVERS harness/analysis/check/ harness/foundation/node_scripts/ tests/e2e/lint.tsv)
+lab_test(check_every_rule 320 check COVERS harness/analysis/check/ harness/execution/facts/ harness/foundation/node_scripts/ tests/e2e/lint.tsv)
 lab_test(measurements 420 lab test_kill_prod test_plain_cluster_file test_planted_delays
          COVERS probes/schedule probes/probe_runner harness/execution/run/traffic/ harness/analysis/run/recovery/)
 lab_test(takeover 210 lab test_synchronous_replica test_lagging_replica
@@ -65,7 +65,7 @@ lab_test(trial_defects 700 trial ${two_machines} units names_if_asked migration_
 lab_test(plan 600 plan durable_uploads COVERS ${plan_code} remedies/durable-uploads/)
 lab_test(step_proof 420 step_proof COVERS ${plan_code} remedies/actions remedies/files remedies/record lab/hardening/)
 lab_test(keepalived 300 keepalived COVERS remedies/second-ingress/)
-lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/analysis/init/ harness/commands/gate scenarios/)
+lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/analysis/init/ harness/execution/facts/survey harness/execution/facts/read_survey harness/commands/gate scenarios/)
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
 lab_test(package 590 package COVERS packaging/ BUILD 800 quickstart --deb)
 lab_test(archive 800 archive "bare_system bookworm" night power_cut arm64 "bare_system unstable" night

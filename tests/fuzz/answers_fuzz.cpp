@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <string_view>
 
-#include "harness/analysis/check/facts.h"
 #include "harness/analysis/check/lint.h"
 #include "harness/analysis/init/survey.h"
 #include "harness/foundation/drbd/events2.h"
@@ -25,31 +24,33 @@ Cluster pair() {
 }
 
 // Rules see what was read, so that a number nobody expected is met there too.
-[[maybe_unused]] void judge(LintFacts facts) {
+[[maybe_unused]] void judge(ClusterFacts facts) {
   facts.cluster = pair();
-  facts.today = "2026-12-24";
+  facts.read_utc = "2026-12-24";
   static_cast<void>(lint(facts, {}));
 }
 
 [[maybe_unused]] void host(std::string_view said) {
-  LintFacts facts;
-  facts.hosts.push_back(host_facts("prod", Answers(said), {1, 2}));
+  ClusterFacts facts;
+  facts.nodes.push_back(host_facts({"prod", std::string(said)}));
   judge(std::move(facts));
 }
 [[maybe_unused]] void drbd(std::string_view said) {
-  LintFacts facts;
-  facts.drbd.push_back(drbd_facts("prod", DrbdConfig{"r0", {"prod", "mirror"}}, Answers(said)));
+  ClusterFacts facts;
+  facts.drbd.push_back(drbd_facts({"prod", std::string(said)}, *pair().drbd));
   judge(std::move(facts));
 }
 [[maybe_unused]] void k8s(std::string_view said) {
-  LintFacts facts;
-  facts.k8s.push_back(k8s_facts("prod", pair(), Answers(said)));
+  ClusterFacts facts;
+  facts.k8s.push_back(k8s_facts({"prod", std::string(said)}, pair()));
   judge(std::move(facts));
 }
 [[maybe_unused]] void survey(std::string_view said) {
-  SshAccess ssh;
-  ssh.host = "192.0.2.11";
-  static_cast<void>(read_survey(ssh, Answers(said)));
+  ClusterFacts facts;
+  add_surveyed_node(facts, {}, {"prod", std::string(said)});
+  const SurveyedNode node = surveyed_nodes(facts).front();
+  static_cast<void>(
+      std::tuple(node.unknown(), node.reached(), node.listeners(), read_pod_owners(node)));
 }
 [[maybe_unused]] void events2(std::string_view said) {
   if (const auto state = parse_events2_dump(said, "r0")) static_cast<void>(state->summary());

@@ -9,41 +9,28 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/input/config/yaml_decoder.h"
+#include "harness/input/kubernetes/objects.h"
 
 namespace ernstfall {
 namespace {
 
-struct Asking {
-  const LintFacts& facts;
-  Look& look;
-
-  void operator()(void (*judge)(const HostFacts&, Look&)) const { each(facts.hosts, judge); }
-  void operator()(void (*judge)(const DrbdFacts&, Look&)) const {
-    each(facts.drbd, judge);
-    for (const DrbdFacts& further : facts.further_drbd) {
-      look.at(further.node, further.resource);
-      judge(further, look);
-    }
-  }
-  void operator()(void (*judge)(const K8sFacts&, Look&)) const {
-    const K8sFacts* k8s = facts.k8s_that_answers();
-    if (k8s == nullptr) return;
-    look.at(k8s->node);
-    judge(*k8s, look);
-  }
-  void operator()(void (*judge)(const ServiceFacts&, Look&)) const {
+// Asks a judge for each of the facts that it takes.
+template <typename Judge>
+void ask_judge(const Judge& judge, Look& look) {
+  const ClusterFacts& facts = look.facts;
+  if constexpr (std::is_invocable_v<Judge, NodeFacts, Look&>) {
+    for (const NodeFacts& host : facts.nodes) judge(host, look.at(host.node));
+  } else if constexpr (std::is_invocable_v<Judge, DrbdFacts, Look&>) {
+    for (const DrbdFacts& one : facts.drbd) judge(one, look.at(one.node));
+    for (const DrbdFacts& one : facts.other_drbd) judge(one, look.at(one.node, one.resource));
+  } else if constexpr (std::is_invocable_v<Judge, K8sFacts, Look&>) {
+    if (const K8sFacts* api = facts.k8s_that_answers()) judge(*api, look.at(api->node));
+  } else if constexpr (std::is_invocable_v<Judge, ServiceFacts, Look&>) {
     if (facts.service) judge(*facts.service, look);
+  } else {
+    judge(facts, look);
   }
-  void operator()(void (*judge)(const LintFacts&, Look&)) const { judge(facts, look); }
-
-  template <typename T>
-  void each(const std::vector<T>& all, void (*judge)(const T&, Look&)) const {
-    for (const T& one : all) {
-      look.at(one.node);
-      judge(one, look);
-    }
-  }
-};
+}
 
 bool is_forbidden(const Restarts& restarts, Forbids forbids, const std::string& node,
                   const Cluster& cluster) {
@@ -58,6 +45,22 @@ bool is_forbidden(const Restarts& restarts, Forbids forbids, const std::string& 
 
 }  // namespace
 
+void EachLine::operator()(const NodeFacts& host, Look& look) const {
+  for (const std::string& line : look.each(host.lines(section))) {
+    if (has_figures) look.about(line.substr(0, line.find_first_of(" :")));
+    look.found(line, replace_all(std::string(command), "{}", shell_quote_word(line)));
+  }
+}
+
+const Json& Look::items(const ApiLists& api, const std::string& section) {
+  static const Json kNone;
+  return knows(api.check_list(section)) ? api.items(section) : kNone;
+}
+
+std::string Look::name_of(const Json& node) const {
+  return own_node_name(facts.cluster, node);
+}
+
 void Look::settle() {
   if (has_fact_ && lacking_.empty()) judged_ = true;
   if (has_fact_) unknown_.insert(unknown_.end(), lacking_.begin(), lacking_.end());
@@ -65,14 +68,13 @@ void Look::settle() {
   lacking_.clear();
 }
 
-LintOutcome::LintOutcome(const LintRule& judged, Look look, const LintFacts& facts)
-    : rule(&judged) {
+LintOutcome::LintOutcome(const LintRule& judged, Look look) : rule(&judged) {
   look.settle();
   remedy_is_in_place = look.remedy_is_in_place_;
   found = std::move(look.found_);
   unknown = std::move(look.unknown_);
-  ignore(found, facts);
-  ignore(unknown, facts);
+  ignore(found, look.facts);
+  ignore(unknown, look.facts);
   if (!found.empty())
     state = State::found;
   else if (!unknown.empty())
@@ -96,7 +98,7 @@ bool says_or_said(const Text& finding, const std::string& quoted) {
 
 }  // namespace
 
-void LintOutcome::ignore(std::vector<LintPlace>& places, const LintFacts& facts) {
+void LintOutcome::ignore(std::vector<LintPlace>& places, const ClusterFacts& facts) {
   for (const IgnoredFinding& by : facts.cluster.ignored) {
     if (by.rule != rule->id) continue;
     const auto is_meant = [&by](const LintPlace& place) {
@@ -104,7 +106,7 @@ void LintOutcome::ignore(std::vector<LintPlace>& places, const LintFacts& facts)
     };
     const auto meant = std::stable_partition(places.begin(), places.end(), std::not_fn(is_meant));
     if (meant == places.end()) continue;
-    if (by.until <= facts.today) {
+    if (by.until <= facts.read_utc.substr(0, 10)) {
       no_longer_ignored.push_back(by);
       continue;
     }
@@ -115,18 +117,17 @@ void LintOutcome::ignore(std::vector<LintPlace>& places, const LintFacts& facts)
 
 std::vector<const LintRule*> lint_rules() {
   std::vector<const LintRule*> all;
-  for (const auto table :
-       {host_rules(), host_recovery_rules(), host_boot_rules(), drbd_state_rules(),
-        drbd_option_rules(), drbd_version_rules(), ha_lint_rules(), k8s_rules(), k8s_pod_rules(),
-        k8s_service_rules(), path_rules(), service_rules(), upgrade_lint_rules()})
-    for (const LintRule& rule : table) all.push_back(&rule);
+  for (const auto* table :
+       {&kHostRules, &kHostRecoveryRules, &kDrbdStateRules, &kDrbdOptionRules, &kDrbdVersionRules,
+        &kHaRules, &kK8sNodeRules, &kK8sPodRules, &kPathRules, &kServiceRules, &kUpgradeRules})
+    for (const LintRule& rule : *table) all.push_back(&rule);
   return all;
 }
 
 Text LintRule::explanation() const {
-  if (remedy.empty()) return why;
+  if (remedy.empty()) return why();
   const RemedyAdvice advice = advice_of(remedy);
-  return sentences(why, {Msg::plan_advice_sentence, {inner(advice.change), inner(advice.cost)}});
+  return sentences(why(), {Msg::plan_advice_sentence, {inner(advice.change), inner(advice.cost)}});
 }
 
 const LintRule* find_lint_rule(std::string_view id) {
@@ -169,18 +170,18 @@ bool LintChoice::takes(const LintRule& rule) const {
   return (!for_upgrade || rule.blocks_upgrade) && (rules.empty() || contains(rules, rule.id));
 }
 
-LintReport lint(const LintFacts& facts, const LintChoice& choice) {
+LintReport lint(const ClusterFacts& facts, const LintChoice& choice) {
   LintReport report;
   report.cluster = facts.cluster.name;
   report.for_upgrade = choice.for_upgrade;
-  for (const HostFacts& host : facts.hosts) report.nodes.push_back(host.node);
+  for (const NodeFacts& host : facts.nodes) report.nodes.push_back(host.node);
   for (const Node& node : facts.cluster.nodes)
     if (node.is_in_docker()) report.nodes.push_back(node.name);
   for (const LintRule* rule : lint_rules()) {
     if (!choice.takes(*rule)) continue;
-    Look look;
-    std::visit(Asking{facts, look}, rule->judge);
-    report.outcomes.emplace_back(*rule, std::move(look), facts);
+    Look look(facts);
+    std::visit([&look](const auto& judge) { ask_judge(judge, look); }, rule->judge);
+    report.outcomes.emplace_back(*rule, std::move(look));
   }
   if (choice.for_upgrade || !choice.rules.empty()) return report;
   report.situation = situation_of(facts);
@@ -192,7 +193,7 @@ LintReport lint(const LintFacts& facts, const LintChoice& choice) {
   return report;
 }
 
-Argv findings_against(const Restarts& restarts, const LintFacts& facts) {
+Argv findings_against(const Restarts& restarts, const ClusterFacts& facts) {
   LintChoice choice;
   for (const LintRule* rule : lint_rules())
     if (rule->forbids != Forbids::nothing) choice.rules.emplace_back(rule->id);

@@ -1,9 +1,6 @@
 // lint: what every rule says of a cluster.
 #pragma once
 
-#include <string>
-#include <vector>
-
 #include "harness/analysis/check/rule.h"
 #include "harness/analysis/outage/situation.h"
 #include "harness/execution/path/forecast.h"
@@ -32,11 +29,11 @@ struct LintOutcome {
 
   bool remedy_is_in_place = false;
 
-  Text explanation() const { return remedy_is_in_place ? Text(rule->why) : rule->explanation(); }
-  LintOutcome(const LintRule& judged, Look look, const LintFacts& facts);
+  Text explanation() const { return remedy_is_in_place ? Text(rule->why()) : rule->explanation(); }
+  LintOutcome(const LintRule& judged, Look look);
 
  private:
-  void ignore(std::vector<LintPlace>& places, const LintFacts& facts);
+  void ignore(std::vector<LintPlace>& places, const ClusterFacts& facts);
 };
 
 struct LintChoice {
@@ -71,7 +68,7 @@ Status check_ignored_rules(const Cluster& cluster);
 std::string_view lint_severity_name(LintSeverity severity);
 std::string_view lint_state_name(LintOutcome::State state);
 
-LintReport lint(const LintFacts& facts, const LintChoice& choice);
+LintReport lint(const ClusterFacts& facts, const LintChoice& choice);
 
 struct Restarts {
   std::vector<std::string> nodes = {};
@@ -80,6 +77,6 @@ struct Restarts {
   bool needs_certainty = false;  // nobody would help a node up, so what is unknown forbids too
 };
 // The findings that forbid them, a line each.
-std::vector<std::string> findings_against(const Restarts& restarts, const LintFacts& facts);
+std::vector<std::string> findings_against(const Restarts& restarts, const ClusterFacts& facts);
 
 }  // namespace ernstfall

@@ -2,8 +2,11 @@
 #include <algorithm>
 
 #include "harness/analysis/check/outage_state.h"
+#include "harness/execution/facts/containers.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/node_names.h"
+#include "harness/input/kubernetes/objects.h"
+#include "harness/input/kubernetes/pod_owners.h"
 
 namespace ernstfall {
 namespace member_state {
@@ -18,14 +21,6 @@ using outage::Volume;
 // A file system keeps some blocks back for itself, so it never gets down to none.
 constexpr std::uint64_t kFullBelowKib = 64;
 
-std::vector<const DrbdFacts*> resources_on(const LintFacts& facts, const std::string& node) {
-  std::vector<const DrbdFacts*> found;
-  for (const auto* list : {&facts.drbd, &facts.further_drbd})
-    for (const DrbdFacts& one : *list)
-      if (one.node == node) found.push_back(&one);
-  return found;
-}
-
 Disk disk_of(const std::string& word) {
   if (word == "UpToDate") return Disk::up_to_date;
   if (word == "Consistent") return Disk::consistent;
@@ -34,14 +29,15 @@ Disk disk_of(const std::string& word) {
   return word == "Diskless" || word == "Failed" ? Disk::diskless : Disk::unknown;
 }
 
-Presence presence_of(const LintFacts& facts, const DrbdFacts& drbd) {
-  if (drbd.state) return Presence::drbd_up;
-  if (drbd.is_down) return Presence::drbd_down;
+Presence presence_of(const ClusterFacts& facts, const DrbdFacts& drbd) {
+  if (drbd.running()) return Presence::drbd_up;
+  if (drbd.is_down()) return Presence::drbd_down;
   if (contains(facts.switched_off, drbd.node)) return Presence::off;
-  const HostFacts* const host = find_by(facts.hosts, &HostFacts::node, drbd.node);
+  const NodeFacts* const host = facts.find(drbd.node);
   const Errc why = drbd.state.error().code;
   const bool is_silent = why == Errc::timeout || why == Errc::unreachable;
-  return is_silent && (host == nullptr || !host->mounts) ? Presence::silent : Presence::unread;
+  return is_silent && (host == nullptr || !host->text("mounts")) ? Presence::silent
+                                                                 : Presence::unread;
 }
 
 void add_link(const DrbdFacts& drbd, const std::string& name, const DrbdConnection& seen,
@@ -66,7 +62,8 @@ void add_link(const DrbdFacts& drbd, const std::string& name, const DrbdConnecti
           link->unshared_bytes.value_or(0) +
           (static_cast<std::uint64_t>(std::max<std::int64_t>(*volume.out_of_sync_kib, 0)) * 1024);
   }
-  if (const auto lost = drbd.log.lost_copy_s.find(name); lost != drbd.log.lost_copy_s.end())
+  const DrbdLog log = drbd.log();
+  if (const auto lost = log.lost_copy_s.find(name); lost != log.lost_copy_s.end())
     link->lost_s = std::min(link->lost_s.value_or(lost->second), lost->second);
 }
 
@@ -99,33 +96,25 @@ void add_resource(const DrbdFacts& drbd, Member& member) {
   member.is_synchronous =
       member.is_synchronous &&
       (protocols.empty() && drbd.config ? drbd.config->values("protocol") : protocols) == Argv{"C"};
-  member.waits_at_boot = member.waits_at_boot || drbd.waits_at_boot;
-  std::ranges::copy(drbd.generations, std::back_inserter(member.generations));
+  member.waits_at_boot = member.waits_at_boot || !drbd.known_lines("boot-wait").empty();
+  if (const auto generations = drbd.text("generations").and_then(parse_generations))
+    std::ranges::copy(*generations, std::back_inserter(member.generations));
 }
 
-const MountFacts* mount_at(const HostFacts& host, const std::string& place) {
-  const MountFacts* topmost = nullptr;
-  for (const MountFacts& mount : *host.mounts)
-    if (mount.place == place && mount.type != "autofs") topmost = &mount;
+std::optional<Mount> mount_at(const NodeFacts& host, const std::string& place) {
+  std::optional<Mount> topmost;
+  for (const Mount& mount : mounts_of(host).value_or(std::vector<Mount>()))
+    if (mount.place == place && mount.type != "autofs") topmost = mount;
   return topmost;
 }
 
-bool is_full(const HostFacts& host, const std::string& place) {
-  const auto has_less_than = [&place](const Result<std::vector<SpaceFacts>>& all,
-                                      std::uint64_t least) {
-    const SpaceFacts* const space = all ? find_by(*all, &SpaceFacts::place, place) : nullptr;
+bool is_full(const NodeFacts& host, const std::string& place) {
+  const auto has_less_than = [&](const char* section, std::uint64_t least) {
+    const auto all = free_space_of(host, section);
+    const FreeSpace* const space = all ? find_by(*all, &FreeSpace::place, place) : nullptr;
     return space != nullptr && space->free < least;
   };
-  return has_less_than(host.space, kFullBelowKib) || has_less_than(host.inodes, 1);
-}
-
-Volume volume_of(const HostFacts& host, const DrbdFacts& drbd, const std::string& place) {
-  if (!host.mounts || place.empty()) return Volume::unknown;
-  const MountFacts* const mount = mount_at(host, place);
-  if (mount == nullptr) return Volume::unmounted;
-  if (mount->has_stopped_writing() || drbd.log.has_aborted_journal) return Volume::failed;
-  if (mount->has("ro")) return Volume::read_only;
-  return is_full(host, place) ? Volume::full : Volume::writable;
+  return has_less_than("space", kFullBelowKib) || has_less_than("inodes", 1);
 }
 
 std::string place_of(const Cluster& cluster, const std::string& resource) {
@@ -134,58 +123,74 @@ std::string place_of(const Cluster& cluster, const std::string& resource) {
   return {};
 }
 
-void add_parts(const Cluster& cluster, const HostFacts& host, Member& member) {
-  if (cluster.serves_from_containers() && host.containers) {
+Volume volume_of(const ClusterFacts& facts, const DrbdFacts& drbd) {
+  const NodeFacts* const host = facts.find(drbd.node);
+  const std::string place = place_of(facts.cluster, drbd.resource);
+  if (host == nullptr || !host->text("mounts") || place.empty()) return Volume::unknown;
+  const std::optional<Mount> mount = mount_at(*host, place);
+  if (!mount) return Volume::unmounted;
+  if (mount->has_stopped_writing() || drbd.log().has_aborted_journal) return Volume::failed;
+  if (mount->has("ro")) return Volume::read_only;
+  return is_full(*host, place) ? Volume::full : Volume::writable;
+}
+
+void add_parts(const Cluster& cluster, const NodeFacts& host, Member& member) {
+  const auto containers = containers_of(host);
+  if (cluster.serves_from_containers() && containers) {
     for (const std::string& name : cluster.service->containers->names)
-      if (const auto* one = find_by(*host.containers, &NodeContainer::name, name);
+      if (const auto* one = find_by(*containers, &NodeContainer::name, name);
           one == nullptr || !one->is_running)
         member.stopped_parts.push_back(name);
-  } else if (cluster.service && !cluster.service->units.empty() && host.stopped_service) {
-    member.stopped_parts = *host.stopped_service;
+  } else if (cluster.service && !cluster.service->units.empty() && host.text("stopped-service")) {
+    member.stopped_parts = host.known_lines("stopped-service");
   } else {
     return;
   }
   member.service = member.stopped_parts.empty() ? Service::running : Service::stopped;
 }
 
-std::string kubelet_unit(const LintFacts& facts, const std::string& node) {
-  const HostFacts* const host = find_by(facts.hosts, &HostFacts::node, node);
-  const std::string kind = host != nullptr ? host->kubernetes.value_or("k3s") : "k3s";
+std::string kubelet_unit(const ClusterFacts& facts, const std::string& node) {
+  const NodeFacts* const host = facts.find(node);
+  const std::string kind = host != nullptr ? host->word("kubernetes").value_or("k3s") : "k3s";
   const bool is_control = facts.cluster.find_node(node)->has_role("control");
   if (kind == "k3s") return is_control ? "k3s.service" : "k3s-agent.service";
   if (kind == "rke2") return is_control ? "rke2-server.service" : "rke2-agent.service";
   return "kubelet.service";
 }
 
-void add_pods(const LintFacts& facts, const HostFacts* host, Member& member) {
+void add_pods(const ClusterFacts& facts, const NodeFacts* host, Member& member) {
   const K8sFacts* const api = facts.k8s_that_answers();
-  if (api == nullptr || !api->pods || !api->nodes) return;
+  if (api == nullptr || !api->check_list("pods") || !api->check_list("nodes")) return;
   member.service = Service::stopped;
-  for (const K8sPod& pod : *api->pods)
-    if (pod.serves && pod.node == member.node && !pod.ended && pod.gone_by.empty())
-      member.service = std::max(member.service, pod.ready ? Service::running : Service::starting);
-  const K8sNode* const node = find_by(*api->nodes, &K8sNode::name, member.node);
+  for (const Json& pod : api->items("pods"))
+    if (serves_users(facts.cluster, pod) && node_of_pod(facts.cluster, *api, pod) == member.node &&
+        !has_ended(pod) && gone_by(pod).empty())
+      member.service =
+          std::max(member.service, is_ready(pod) ? Service::running : Service::starting);
+  const auto name_of = [&facts](const Json& one) { return own_node_name(facts.cluster, one); };
+  const Json* const node = find_by(api->items("nodes"), name_of, member.node);
   if (node == nullptr) return;
-  if (contains(node->pressures, "DiskPressure")) member.kubelet = outage::Kubelet::disk_pressure;
-  if (node->ready != "True" || member.is_reached_by_entry == false)
+  if (kubernetes_condition(*node, "DiskPressure") == "True")
+    member.kubelet = outage::Kubelet::disk_pressure;
+  if (!is_ready(*node) || member.is_reached_by_entry == false)
     member.kubelet = outage::Kubelet::not_ready;
-  if (node->ready != "True" && host != nullptr && host->running_units &&
-      !contains(*host->running_units, kubelet_unit(facts, member.node)))
+  if (is_ready(*node) || host == nullptr) return;
+  if (const auto units = unit_names(*host, "running-units");
+      units && !contains(*units, kubelet_unit(facts, member.node)))
     member.kubelet = outage::Kubelet::stopped;
 }
 
-std::optional<bool> is_reached(const EntryFacts& entry, const Node& node) {
+std::optional<bool> is_reached(const NodeFacts& entry, const Node& node) {
   std::optional<bool> reached;
-  for (const std::string& address : node.addresses())
-    if (entry.pinged.contains(address)) reached = reached == true || entry.pinged.at(address);
+  for (const auto& [address, answers] : pairs_of(entry, "pings"))
+    if (contains(node.addresses(), address)) reached = reached == true || answers == "yes";
   return reached;
 }
 
 // DRBD's own device is only a guess, because LVM or LUKS may lie on it.
-std::string device_of(const LintFacts& facts, const DrbdFacts& drbd, const std::string& place) {
-  for (const HostFacts& host : facts.hosts)
-    if (const MountFacts* const mount = host.mounts ? mount_at(host, place) : nullptr)
-      return mount->device;
+std::string device_of(const ClusterFacts& facts, const DrbdFacts& drbd, const std::string& place) {
+  for (const NodeFacts& host : facts.nodes)
+    if (const auto mount = mount_at(host, place)) return mount->device;
   const Argv devices = drbd.options ? drbd.options->values("device") : Argv();
   return devices.size() == 1 ? "/dev/drbd" + words_of(devices.front()).back() : "";
 }
@@ -193,22 +198,20 @@ std::string device_of(const LintFacts& facts, const DrbdFacts& drbd, const std::
 }  // namespace
 }  // namespace member_state
 
-outage::Member member_of(const LintFacts& facts, const std::string& node) {
+outage::Member member_of(const ClusterFacts& facts, const std::string& node) {
   using namespace member_state;
   const Cluster& cluster = facts.cluster;
-  const auto resources = resources_on(facts, node);
+  const auto resources = facts.resources(node);
   const DrbdFacts& first = *resources.front();
-  const HostFacts* const host = find_by(facts.hosts, &HostFacts::node, node);
+  const NodeFacts* const host = facts.find(node);
   Member member{.node = node, .disk = Disk::up_to_date, .uses_quorum = true};
-  member.has_copy = first.state ? !first.state->diskless_on_purpose()
-                                : cluster.find_node(node)->has_copy() || facts.drbd.size() == 2;
+  member.has_copy = first.running() ? !first.state->diskless_on_purpose()
+                                    : cluster.find_node(node)->has_copy() || facts.drbd.size() == 2;
   std::optional<Volume> worst;
   for (const DrbdFacts* drbd : resources) {
     member.presence = std::min(member.presence, presence_of(facts, *drbd));
-    if (drbd->state) add_resource(*drbd, member);
-    const Volume volume = host != nullptr
-                              ? volume_of(*host, *drbd, place_of(cluster, drbd->resource))
-                              : Volume::unknown;
+    if (drbd->running()) add_resource(*drbd, member);
+    const Volume volume = volume_of(facts, *drbd);
     if (volume != Volume::unknown) worst = std::min(worst.value_or(volume), volume);
   }
   if (!member.is_up()) member = {node, member.has_copy, member.presence};
@@ -227,19 +230,17 @@ outage::Member member_of(const LintFacts& facts, const std::string& node) {
   return member;
 }
 
-std::vector<outage::Replica> replicas_of(const LintFacts& facts, const std::string& node) {
+std::vector<outage::Replica> replicas_of(const ClusterFacts& facts, const std::string& node) {
   using namespace member_state;
-  const HostFacts* const host = find_by(facts.hosts, &HostFacts::node, node);
   std::vector<outage::Replica> replicas;
-  for (const DrbdFacts* drbd : resources_on(facts, node)) {
+  for (const DrbdFacts* drbd : facts.resources(node)) {
     outage::Replica& one = replicas.emplace_back(
         outage::Replica{node, drbd->resource, place_of(facts.cluster, drbd->resource)});
     one.device = device_of(facts, *drbd, one.mount);
-    const Volume volume = host != nullptr ? volume_of(*host, *drbd, one.mount) : Volume::unknown;
-    if (drbd->state) one.state = *drbd->state;
-    one.is_mounted =
-        volume > Volume::unmounted || (volume == Volume::unknown && !one.mount.empty() &&
-                                       drbd->state && drbd->state->role == "Primary");
+    const Volume volume = volume_of(facts, *drbd);
+    if (drbd->running()) one.state = *drbd->state;
+    one.is_mounted = volume > Volume::unmounted ||
+                     (volume == Volume::unknown && !one.mount.empty() && drbd->is_primary());
     one.is_version_8 = drbd->is_version_8();
     one.kubelet_unit = kubelet_unit(facts, node);
   }

@@ -15,7 +15,7 @@ using outage::Member;
 using outage::Presence;
 
 // An ignored finding does not serve anybody.
-std::optional<bool> service_answers(const LintFacts& facts) {
+std::optional<bool> service_answers(const ClusterFacts& facts) {
   if (!facts.service) return std::nullopt;
   // Users may trust a certificate, or resolve a name, that this machine does not.
   const Result<int>& page = facts.service->page;
@@ -29,25 +29,28 @@ std::optional<bool> service_answers(const LintFacts& facts) {
   return files ? *files < kServerError : files.error().code != Errc::unreachable;
 }
 
-std::optional<Presence> absence_of(const LintFacts& facts, const std::string& node) {
-  const HostFacts* const host = find_by(facts.hosts, &HostFacts::node, node);
-  if (host == nullptr || host->answered) return std::nullopt;
+std::optional<Presence> absence_of(const ClusterFacts& facts, const std::string& node) {
+  const NodeFacts* const host = facts.find(node);
+  if (host == nullptr || !host->is_silent()) return std::nullopt;
   return contains(facts.switched_off, node) ? Presence::off : Presence::silent;
 }
 
-void add_entry(const LintFacts& facts, outage::State& state) {
+void add_entry(const ClusterFacts& facts, outage::State& state) {
   state.entry = separate_entry_point(facts.cluster);
   // Any status of HTTP shows that the entry point runs, even if SSH fails.
   if (!facts.service || !facts.service->page)
     state.entry_presence = absence_of(facts, state.entry).value_or(Presence::unread);
+  const Argv backends = pluck(facts.entry.known_lines("backends"), [](const std::string& line) {
+    return line.substr(line.rfind(' ') + 1);
+  });
   Argv named;
   for (const Member& member : state.members)
     for (const std::string& address : facts.cluster.find_node(member.node)->addresses())
-      if (member.has_copy && contains(facts.entry.named, address)) add_once(named, member.node);
+      if (member.has_copy && contains(backends, address)) add_once(named, member.node);
   if (named.size() == 1 && !facts.cluster.serves_from_pods()) state.users_sent_to = named.front();
 }
 
-void add_stranded_pods(const LintFacts& facts, outage::State& state) {
+void add_stranded_pods(const ClusterFacts& facts, outage::State& state) {
   const K8sFacts* const api = facts.k8s_that_answers();
   if (api == nullptr) return;
   for (const Hop& hop : api->hops)
@@ -57,14 +60,18 @@ void add_stranded_pods(const LintFacts& facts, outage::State& state) {
       state.stranded.push_back({hop.workload.name, hop.nodes.front(), hop.workload.pods});
 }
 
-outage::State state_of(const LintFacts& facts) {
+outage::State state_of(const ClusterFacts& facts) {
   outage::State state;
   for (const DrbdFacts& drbd : facts.drbd) state.members.push_back(member_of(facts, drbd.node));
   state.preferred = preferred_primary(facts.cluster);
   state.service_answers = service_answers(facts);
-  for (const HostFacts& host : facts.hosts) {
-    if (state.find(host.node) == nullptr && !host.answered) state.others_away.push_back(host.node);
-    if (host.node == facts.primary() && host.off_volume && !host.off_volume->empty())
+  const Meaning meaning = facts.service ? facts.service->meaning : Meaning::not_asked;
+  state.is_in_maintenance = meaning == Meaning::maintenance;
+  state.certificate_has_expired = meaning == Meaning::certificate_expired;
+  for (const NodeFacts& host : facts.nodes) {
+    if (state.find(host.node) == nullptr && host.is_silent())
+      state.others_away.push_back(host.node);
+    if (host.node == facts.primary() && !host.known_lines("off-volume").empty())
       state.service_is_off_volume = true;
   }
   add_entry(facts, state);
@@ -72,10 +79,11 @@ outage::State state_of(const LintFacts& facts) {
   return state;
 }
 
-Text line_of(const LintFacts& facts, const Member& member) {
+Text line_of(const ClusterFacts& facts, const Member& member) {
   if (member.is_away()) return member.presence == Presence::off ? Msg::now_off : Msg::now_silent;
   const DrbdFacts& drbd = *find_by(facts.drbd, &DrbdFacts::node, member.node);
-  Text line = drbd.state ? drbd.state->summary() : drbd.state.error().what;
+  const Result<DrbdNodeState> state = drbd.running();
+  Text line = state ? state->summary() : state.error().what;
   for (const outage::Link& link : member.links)
     if (link.connection != outage::Connection::connected && link.unshared_bytes > 0U)
       return clauses(
@@ -103,24 +111,7 @@ Argv needed_peers(const Member& primary) {
 }  // namespace
 }  // namespace outage_state
 
-EntryFacts entry_facts(const std::string& node, const Answers& answers) {
-  EntryFacts facts{node, {}, {}};
-  for (const std::string& line : answers.lines("backends").value_or(Argv()))
-    add_once(facts.named, line.substr(line.rfind(' ') + 1));
-  for (const std::string& line : answers.lines("pings").value_or(Argv()))
-    facts.pinged[line.substr(0, line.find(' '))] = line.ends_with(" yes");
-  return facts;
-}
-
-std::string separate_entry_point(const Cluster& cluster) {
-  const UserPath path = path_of(cluster);
-  const Hop* const entry = path.find(HopKind::entry);
-  if (entry == nullptr || entry->nodes.size() != 1) return {};
-  const Node& node = *cluster.find_node(entry->nodes.front());
-  return node.has_copy() || node.is_in_docker() ? "" : node.name;
-}
-
-Situation situation_of(const LintFacts& facts) {
+Situation situation_of(const ClusterFacts& facts) {
   using namespace outage_state;
   Situation now;
   now.state = state_of(facts);
@@ -128,16 +119,16 @@ Situation situation_of(const LintFacts& facts) {
   now.primary = facts.primary();
   now.moved_from = facts.cluster.moved_from;
   const DrbdFacts* const primary = find_by(facts.drbd, &DrbdFacts::node, now.primary);
-  if (primary != nullptr && primary->log.promoted_s)
+  if (primary != nullptr && primary->log().promoted_s)
     now.primary_since_utc =
-        format_utc(std::chrono::system_clock::from_time_t(*primary->log.promoted_s));
+        format_utc(std::chrono::system_clock::from_time_t(*primary->log().promoted_s));
   std::vector<outage::Replica> replicas;
   for (const Member& member : now.state.members) {
     std::ranges::move(replicas_of(facts, member.node), std::back_inserter(replicas));
     if (now.is_outage() && (member.has_copy || !member.is_up()))
       now.nodes.push_back(labelled(member.node, line_of(facts, member)));
   }
-  if (const K8sFacts* api = facts.k8s_that_answers()) now.suspensions = api->suspensions;
+  if (const K8sFacts* api = facts.k8s_that_answers()) now.suspensions = found_suspensions(*api);
   now.procedures = procedures_of(now, facts.cluster, replicas);
   return now;
 }

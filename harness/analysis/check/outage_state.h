@@ -1,21 +1,18 @@
 // outage_state: reduces the facts of `check` to the state that the advice in an outage rests on.
 #pragma once
 
-#include "harness/analysis/check/facts.h"
 #include "harness/analysis/outage/situation.h"
+#include "harness/execution/facts/host_sections.h"
 
 namespace ernstfall {
 
-Situation situation_of(const LintFacts& facts);
-
-// The only node where users arrive, if it has no copy of the data. Otherwise empty.
-std::string separate_entry_point(const Cluster& cluster);
+Situation situation_of(const ClusterFacts& facts);
 
 // The cluster file says where copies should be. This leaves the path those that are there today.
 void take_todays_copies(UserPath& path, const outage::State& state);
 
 // member_state.cpp: one member, over all resources that the service lies on.
-outage::Member member_of(const LintFacts& facts, const std::string& node);
-std::vector<outage::Replica> replicas_of(const LintFacts& facts, const std::string& node);
+outage::Member member_of(const ClusterFacts& facts, const std::string& node);
+std::vector<outage::Replica> replicas_of(const ClusterFacts& facts, const std::string& node);
 
 }  // namespace ernstfall

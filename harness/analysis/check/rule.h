@@ -3,12 +3,10 @@
 //
 //   {.id = "drbd.flushes",
 //    .severity = LintSeverity::warning,
-//    .title = Msg::lint_flushes,      // what is wrong, whoever it is about
-//    .why = Msg::lint_flushes_why,    // what it costs
+//    .title = Msg::lint_flushes,  // what is wrong; the next sentence, lint_flushes_why, is its cost
 //    .source = "drbd.conf(5): disk-flushes",
 //    .judge = [](const DrbdFacts& drbd, Look& look) {
-//      const DrbdOptions* options = look.need(drbd.options);
-//      if (options != nullptr && options->has("disk-flushes", "no"))
+//      if (look.each(drbd.options).has("disk-flushes", "no"))
 //        look.found("disk-flushes no", set_drbd_option(drbd, "disk { disk-flushes yes; }"));
 //    }},
 //
@@ -17,15 +15,10 @@
 // `unknown`, never passed. It asks first for what a node may lack by nature, and ends where that is.
 #pragma once
 
-#include <optional>
-#include <span>
-#include <string>
-#include <string_view>
-#include <utility>
 #include <variant>
-#include <vector>
 
-#include "harness/analysis/check/facts.h"
+#include "harness/execution/facts/host_sections.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
@@ -66,18 +59,29 @@ struct LintPlace {
 // Takes down what a rule sees.
 class Look {
  public:
-  // nullptr where it is not known, which is noted, and where a node has no such thing: then there is
+  explicit Look(const ClusterFacts& all) : facts(all) {}
+  const ClusterFacts& facts;
+
+  // False where it is not known, which is noted, and where a node has no such thing: then there is
   // nothing to judge, unless the rule has had another fact of that node. One of two proves nothing.
   template <typename T>
-  const T* need(const Result<T>& fact) {
-    if (fact) {
-      has_fact_ = true;
-      return &*fact;
-    }
-    (fact.error().code == Errc::unsupported ? lacking_ : unknown_)
-        .push_back({node_, fact.error().what});
-    return nullptr;
+  bool knows(const Result<T>& fact) {
+    has_fact_ = has_fact_ || fact;
+    if (!fact) (is_unknown(fact) ? unknown_ : lacking_).push_back({node_, fact.error().what});
+    return fact.has_value();
   }
+  // The same with the value. Where there is none, the lists are empty.
+  template <typename T>
+  std::optional<T> need(const Result<T>& fact) {
+    return knows(fact) ? std::optional(*fact) : std::nullopt;
+  }
+  template <typename T>
+  T each(const Result<T>& list) {
+    return knows(list) ? *list : T();
+  }
+  const Json& items(const ApiLists& api, const std::string& section);
+  std::string name_of(const Json& node) const;  // as the cluster file calls a node of Kubernetes
+
   void unknown(const std::string& why) { unknown_.push_back({node_, why}); }
   // Names the subject of the next finding. A nightly run tells findings apart by rule, node and
   // subject, so a rule needs this if its text has figures or names that change by themselves.
@@ -96,10 +100,11 @@ class Look {
         {std::move(node), std::move(what), std::move(command), std::exchange(subject_, {})});
   }
   // `resource` is named in the findings; the first resource never is.
-  void at(const std::string& node, const std::string& resource = {}) {
+  Look& at(const std::string& node, const std::string& resource = {}) {
     settle();
     resource_ = resource;
     node_ = node;
+    return *this;
   }
   void judged() { judged_ = true; }                          // by what the cluster file says
   void remedy_is_in_place() { remedy_is_in_place_ = true; }  // and not enough
@@ -119,21 +124,39 @@ class Look {
   std::vector<LintPlace> unknown_;
 };
 
+// A judge for which each line of a node's section is a finding. "{}" in the command is the line.
+struct EachLine {
+  const char* section;
+  std::string_view command = {};
+  bool has_figures = false;  // then only its first word is the subject
+  void operator()(const NodeFacts& host, Look& look) const;
+};
+
+// A judge for which each of DRBD's options `keys` is a finding if it has a `bad` value.
+struct BadOption {
+  std::string_view block;  // of the resource's file
+  Argv keys;
+  Argv bad;
+  std::string_view good;
+  void operator()(const DrbdFacts& drbd, Look& look) const;
+};
+
 struct LintRule {
-  using Judge = std::variant<void (*)(const HostFacts&, Look&), void (*)(const DrbdFacts&, Look&),
-                             void (*)(const K8sFacts&, Look&), void (*)(const ServiceFacts&, Look&),
-                             void (*)(const LintFacts&, Look&)>;
+  template <typename Facts>
+  using Of = void (*)(const Facts&, Look&);
+  using Judge = std::variant<Of<NodeFacts>, Of<DrbdFacts>, Of<K8sFacts>, Of<ServiceFacts>,
+                             Of<ClusterFacts>, EachLine, BadOption>;
   std::string_view id;  // "FAMILY.NAME"
   LintSeverity severity;
   bool blocks_upgrade = false;  // must be fixed before changing the cluster
   Forbids forbids = Forbids::nothing;
   Msg title;
-  Msg why;
   std::string_view source;
   LintCost cost = LintCost::none;
   std::string_view remedy = {};  // the step of `plan` that mends it
   Judge judge;
 
+  Msg why() const { return static_cast<Msg>(static_cast<int>(title) + 1); }
   Text explanation() const;  // why, and what its remedy changes and costs
 };
 
@@ -142,26 +165,10 @@ std::vector<const LintRule*> lint_rules();
 const LintRule* find_lint_rule(std::string_view id);  // nullptr: there is none
 
 // The tables.
-std::span<const LintRule> host_rules();
-std::span<const LintRule> host_recovery_rules();
-std::span<const LintRule> host_boot_rules();
-std::span<const LintRule> drbd_state_rules();
-std::span<const LintRule> drbd_option_rules();
-std::span<const LintRule> drbd_version_rules();
-std::span<const LintRule> ha_lint_rules();
-std::span<const LintRule> k8s_rules();
-std::span<const LintRule> k8s_pod_rules();
-std::span<const LintRule> k8s_service_rules();
-std::span<const LintRule> path_rules();
-std::span<const LintRule> service_rules();
-std::span<const LintRule> upgrade_lint_rules();
+extern const std::vector<LintRule> kHostRules, kHostRecoveryRules, kDrbdStateRules,
+    kDrbdOptionRules, kDrbdVersionRules, kHaRules, kK8sNodeRules, kK8sPodRules, kPathRules,
+    kServiceRules, kUpgradeRules;
 
-// Commands that edit and apply a DRBD option; `option` is spelled as in the file.
-std::string set_drbd_option(const DrbdFacts& drbd, std::string_view option);
-// The pod's controller, as kubectl arguments: "-n default deployment/cloud".
-std::string controller_in_namespace(const K8sPod& pod);
-// What stays the same when the pod is replaced.
-std::string pod_subject(const K8sPod& pod);
 // Whether the address is in a range that is not routed on the internet.
 bool is_private_address(const std::string& address);
 

@@ -6,7 +6,6 @@
 #include <cmath>
 #include <set>
 
-#include "harness/analysis/init/own_addresses.h"
 #include "harness/execution/path/pod_hops.h"
 #include "harness/foundation/core/lists.h"
 
@@ -20,9 +19,9 @@ std::string first_label(const std::string& name) {
 // As people say it: "atlas" for atlas.home.example, unless another node would be called so as well.
 std::vector<SurveyedNode> with_short_names(std::vector<SurveyedNode> nodes) {
   std::multiset<std::string> labels;
-  for (const SurveyedNode& node : nodes) labels.insert(first_label(node.name));
+  for (const SurveyedNode& node : nodes) labels.insert(first_label(node.node));
   for (SurveyedNode& node : nodes)
-    if (labels.count(first_label(node.name)) == 1) node.name = first_label(node.name);
+    if (labels.count(first_label(node.node)) == 1) node.node = first_label(node.node);
   return nodes;
 }
 
@@ -31,25 +30,26 @@ Result<std::vector<Node>> draft_nodes(const std::vector<SurveyedNode>& surveyed)
   const std::vector<std::vector<std::string>> addresses = own_addresses(surveyed);
   for (const SurveyedNode& one : surveyed) {
     for (const Node& other : nodes)
-      if (other.name == one.name)
+      if (other.name == one.node)
         return fail(Errc::usage,
                     "{} and {} both call themselves {}; DRBD and Kubernetes need names "
                     "that differ: hostnamectl set-hostname",
-                    other.ssh.host, one.ssh.host, one.name);
+                    other.ssh.host, one.ssh.host, one.node);
     Node node;
-    node.name = one.name;
+    node.name = one.node;
     const std::vector<std::string>& own = addresses[nodes.size()];
     node.address = one.ssh.host;
     // An alias of ssh_config is no address.
     if (!is_ip_address(one.ssh.host) && !own.empty()) {
-      const bool arrived = !one.reached.empty() && contains(own, one.reached.front());
-      node.address = arrived ? one.reached.front() : own.front();
+      const Argv reached = one.reached();
+      node.address =
+          !reached.empty() && contains(own, reached.front()) ? reached.front() : own.front();
     }
     std::copy_if(own.begin(), own.end(), std::back_inserter(node.more_addresses),
                  [&node](const std::string& address) { return address != node.address; });
     node.ssh = one.ssh;
-    if (node.is_in_docker()) node = docker_node(one.name, one.ssh.host);
-    if (one.control) node.roles.emplace_back("control");
+    if (node.is_in_docker()) node = docker_node(one.node, one.ssh.host);
+    if (one.is_control()) node.roles.emplace_back("control");
     nodes.push_back(std::move(node));
   }
   return nodes;
@@ -70,10 +70,10 @@ void draft_pods(const std::vector<SurveyedNode>& surveyed, const Route& route, D
     if (node.has_copy()) node.roles.emplace_back("service");
   // A program of the node's own that passes users on: Kubernetes' ingress is one of its pods.
   for (const SurveyedNode& one : surveyed) {
-    Node* node = find_by(draft.cluster.nodes, &Node::name, one.name);
-    const Listener* listener = one.listener({443, 80});
-    if (listener != nullptr && listener->unit.ends_with(".service") &&
-        !listener->unit.starts_with("k3s") && !node->has_role("service"))
+    Node* node = find_by(draft.cluster.nodes, &Node::name, one.node);
+    const auto listener = one.listener({443, 80});
+    if (listener && listener->unit.ends_with(".service") && !listener->unit.starts_with("k3s") &&
+        !node->has_role("service"))
       node->roles.emplace_back("ingress");
   }
 }
@@ -81,8 +81,7 @@ void draft_pods(const std::vector<SurveyedNode>& surveyed, const Route& route, D
 void draft_path(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   draft.path = path_of(draft.cluster);
   for (const SurveyedNode& node : surveyed)
-    if (auto path = path_through_pods(draft.cluster, ApiLists(node.answers)))
-      draft.path = std::move(*path);
+    if (auto path = path_through_pods(draft.cluster, node)) draft.path = std::move(*path);
 }
 
 // ServiceLB takes users on every node, so only DNS can tell at which one they arrive.
@@ -114,9 +113,9 @@ void draft_entry(const DraftChoice& choice, Draft& draft) {
 // A node that listens for users runs the service if it has the data, and is an ingress otherwise.
 void draft_units(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   for (const SurveyedNode& one : surveyed) {
-    Node* node = find_by(draft.cluster.nodes, &Node::name, one.name);
-    const Listener* listener = one.listener({443, 80, 8443, 8080, 9200});
-    if (listener == nullptr || listener->unit.starts_with("k3s")) continue;
+    Node* node = find_by(draft.cluster.nodes, &Node::name, one.node);
+    const auto listener = one.listener({443, 80, 8443, 8080, 9200});
+    if (!listener || listener->unit.starts_with("k3s")) continue;
     if (draft.cluster.drbd && !node->has_role("drbd-primary")) {
       if (!node->has_role("drbd-secondary")) node->roles.emplace_back("ingress");
       continue;
@@ -133,7 +132,7 @@ void draft_units(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
         !contains(units, listener->unit))
       units.push_back(listener->unit);
     draft.notes["service.units"] = fmt::format("assumed: {} listens on port {} of {}",
-                                               listener->unit, listener->port, one.name);
+                                               listener->unit, listener->port, one.node);
   }
 }
 
@@ -182,9 +181,9 @@ Status draft_service(const std::vector<SurveyedNode>& surveyed, const DraftChoic
 
 void draft_prometheus(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   for (const SurveyedNode& one : surveyed) {
-    const Listener* listener = one.listener({9090});
-    if (listener == nullptr || listener->unit.find("prometheus") == std::string::npos) continue;
-    Node* node = find_by(draft.cluster.nodes, &Node::name, one.name);
+    const auto listener = one.listener({9090});
+    if (!listener || listener->unit.find("prometheus") == std::string::npos) continue;
+    Node* node = find_by(draft.cluster.nodes, &Node::name, one.node);
     node->roles.emplace_back("monitoring");
     const bool is_v6 = node->address.find(':') != std::string::npos;
     if (!draft.cluster.prometheus && listener->for_others())
@@ -198,12 +197,15 @@ void draft_time_scale(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   constexpr std::chrono::duration<double> kUsualSurvey(10);
   constexpr std::chrono::duration<double> kUsualRoundTrip(1);
   for (const SurveyedNode& one : surveyed) {
-    const double scale =
-        std::ceil(std::max(one.survey_took / kUsualSurvey, one.round_trip / kUsualRoundTrip));
+    const auto took = [&one](const char* section) {
+      return Nanos(parse_number<std::int64_t>(one.word(section).value_or("")).value_or(0));
+    };
+    const double scale = std::ceil(
+        std::max(took("survey-ns") / kUsualSurvey, took("round-trip-ns") / kUsualRoundTrip));
     if (scale <= draft.cluster.time_scale) continue;
     draft.cluster.time_scale = scale;
     draft.notes["time_scale"] = fmt::format(
-        "proposed: wait {} times as long for nodes, since {} answers slowly", scale, one.name);
+        "proposed: wait {} times as long for nodes, since {} answers slowly", scale, one.node);
   }
 }
 
@@ -229,12 +231,12 @@ std::vector<std::string> possible_urls(const std::vector<SurveyedNode>& surveyed
   std::vector<std::string> urls;
   for (const SurveyedNode& node : surveyed)
     for (const Route& route : node.routes) add_once(urls, route.url);
-  const std::vector<std::string> host_names = pluck(surveyed, &SurveyedNode::name);
+  const std::vector<std::string> host_names = pluck(surveyed, &SurveyedNode::node);
   // The certificates of an ingress come before those of a node with data.
   for (const bool with_data : {false, true}) {
     if (!urls.empty()) break;
     for (const SurveyedNode& node : surveyed)
-      for (const std::string& name : node.certificate_names)
+      for (const std::string& name : node.known_lines("certificate-names"))
         if (may_be_called_by_users(name, host_names) && node.replicated.empty() != with_data)
           add_once(urls, "https://" + name + "/");
   }
@@ -247,14 +249,15 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
   draft.cluster.name = choice.name;
   ERNSTFALL_TRY(draft.cluster.nodes, draft_nodes(nodes));
   for (const SurveyedNode& node : nodes)
-    if (!node.lacks_root.empty()) draft.notes["nodes." + node.name + ".ssh"] = node.lacks_root;
+    if (const std::string why = node.text("lacks-root").value_or(""); !why.empty())
+      draft.notes["nodes." + node.node + ".ssh"] = why;
   ERNSTFALL_CHECK(draft_service(surveyed, choice, draft));
   const Route* route = nullptr;
   std::vector<Route> with_wildcards;
   for (const SurveyedNode& node : nodes) {
     if (route != nullptr || !draft.cluster.has_web_service()) break;
     const std::string url = draft.cluster.service.value_or(ServiceConfig()).url;
-    with_wildcards = read_routes(ApiLists(node.answers), host_of_url(url));
+    with_wildcards = read_routes(node, host_of_url(url));
     route = route_to(node.routes, url);
     if (route == nullptr) route = route_to(with_wildcards, url);
   }

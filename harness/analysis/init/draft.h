@@ -6,6 +6,7 @@
 
 #include "harness/analysis/init/survey.h"
 #include "harness/execution/path/path.h"
+#include "harness/foundation/process/docker.h"
 
 namespace ernstfall {
 
@@ -62,7 +63,19 @@ std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, c
 bool only_hosts(const std::string& unit);
 // Adds a restart of the service to the runbook, or a note on why a run must not restart it.
 void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft);
+// Fills `draft.containers`, and `service.containers` if they are the service.
+void draft_containers(const std::vector<SurveyedNode>& nodes, Draft& draft);
+std::vector<OperatorStep> start_containers(const Draft& draft, const SurveyedNode& node);
+std::vector<OperatorStep> stop_containers(const Draft& draft, const SurveyedNode& node);
+// Comes before the mount: a container that started at boot would keep the empty folder below it.
+std::vector<OperatorStep> stop_early_containers(const Draft& draft, const SurveyedNode& node);
 // Readable YAML for load_cluster().
 std::string draft_text(const Draft& draft, const std::string& today);
+
+// k3d.cpp. Errc::usage if there is no such cluster; Errc::unreachable if a node is stopped.
+Result<std::vector<SshAccess>> k3d_nodes(const K3dClusters& clusters, const std::string& name);
+// In place of draft_cluster().
+Result<Draft> draft_k3d(std::vector<SurveyedNode> nodes, const K3dClusters& clusters,
+                        const std::string& name, const DraftChoice& choice);
 
 }  // namespace ernstfall

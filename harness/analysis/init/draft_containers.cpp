@@ -1,6 +1,5 @@
 // draft_containers: each container is started by what made it: Compose, systemd, or its engine.
-#include "harness/analysis/init/draft_containers.h"
-
+#include "harness/analysis/init/draft.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/roles.h"
 
@@ -16,13 +15,12 @@ bool holds_volume(const NodeContainer& one, const Draft& draft) {
 
 const SurveyedNode* surveyed_with_role(const std::vector<SurveyedNode>& nodes,
                                        const Cluster& cluster, const char* role) {
-  return find_by(nodes, &SurveyedNode::name, node_with_role(cluster, role));
+  return find_by(nodes, &SurveyedNode::node, node_with_role(cluster, role));
 }
 
 // Empty if the node has no Compose, or the container is not of one.
 Argv compose_on(const SurveyedNode& node, const NodeContainer& one) {
-  Argv command =
-      words_of(std::string(trim(node.answers.text(one.engine + "-compose").value_or(""))));
+  Argv command = words_of(node.word(one.engine + "-compose").value_or(""));
   if (command.empty() || one.compose_options.empty() || one.compose_folder.empty()) return {};
   command.insert(command.begin(), {"env", "--chdir=" + one.compose_folder});
   command.insert(command.end(), one.compose_options.begin(), one.compose_options.end());
@@ -45,7 +43,7 @@ std::vector<OperatorStep> container_steps(const Draft& draft, const SurveyedNode
     }
   std::vector<OperatorStep> steps;
   for (const auto& [command, names] : targets) {
-    steps.push_back({fmt::format("{} {} on {}", verb, join(names, ", "), node.name), node.name,
+    steps.push_back({fmt::format("{} {} on {}", verb, join(names, ", "), node.node), node.node,
                      command, std::chrono::minutes(2), 3});
     steps.back().run.insert(steps.back().run.end(), names.begin(), names.end());
   }
@@ -59,13 +57,13 @@ bool containers_are_the_service(const ServiceConfig& service, const SurveyedNode
   const auto is_own = [&](const std::string& unit) {
     return contains(service.units, unit) && !contains(draft.containers, &NodeContainer::unit, unit);
   };
-  if (std::ranges::any_of(primary.volume_users,
+  if (std::ranges::any_of(pairs_of(primary, "volume-users"),
                           [&](const auto& user) { return is_own(user.second); }))
     return false;
   if (service.has_client())
     return draft.other_units.empty() && std::ranges::none_of(service.units, is_own);
   return service.units.empty() ||
-         std::ranges::any_of(primary.listeners, [&draft](const Listener& one) {
+         std::ranges::any_of(primary.listeners(), [&draft](const Listener& one) {
            return only_hosts(one.unit) || one.unit.ends_with(".scope") ||
                   contains(draft.containers, &NodeContainer::unit, one.unit);
          });
@@ -74,14 +72,14 @@ bool containers_are_the_service(const ServiceConfig& service, const SurveyedNode
 void note_what_standby_needs(const SurveyedNode& standby, Draft& draft) {
   Argv needs;
   for (const NodeContainer& one : draft.containers)
-    if (!contains(standby.containers, &NodeContainer::name, one.name))
+    if (!contains(known_containers(standby), &NodeContainer::name, one.name))
       add_once(needs, !compose_on(standby, one).empty()
                           ? "the Compose project in " + one.compose_folder
                       : one.unit.empty() ? "a stopped container " + one.name
                                          : "the unit " + one.unit);
   if (!needs.empty())
     draft.notes["runbook.steps"] =
-        fmt::format("make sure that {} has {}, and the images", standby.name, join(needs, ", "));
+        fmt::format("make sure that {} has {}, and the images", standby.node, join(needs, ", "));
 }
 
 }  // namespace
@@ -90,12 +88,13 @@ void draft_containers(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   const SurveyedNode* primary = surveyed_with_role(nodes, draft.cluster, "drbd-primary");
   const SurveyedNode* standby = surveyed_with_role(nodes, draft.cluster, "drbd-secondary");
   if (primary == nullptr || standby == nullptr) return;
-  std::vector<NodeContainer> holders = primary->containers;
+  std::vector<NodeContainer> holders = known_containers(*primary);
   std::erase_if(holders, [&draft](const NodeContainer& one) { return !holds_volume(one, draft); });
   if (holders.empty()) return;
+  const std::vector<NodeContainer> on_standby = known_containers(*standby);
   // The rest of their projects, such as a proxy, moves too, unless the standby runs its own.
-  for (const NodeContainer& one : primary->containers) {
-    const NodeContainer* there = find_by(standby->containers, &NodeContainer::name, one.name);
+  for (const NodeContainer& one : known_containers(*primary)) {
+    const NodeContainer* there = find_by(on_standby, &NodeContainer::name, one.name);
     const bool belongs = !one.compose_options.empty() &&
                          contains(holders, &NodeContainer::compose_options, one.compose_options);
     if (holds_volume(one, draft) ||
@@ -106,7 +105,8 @@ void draft_containers(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   auto& service = draft.cluster.service;
   if (service && containers_are_the_service(*service, *primary, draft)) {
     for (const std::string& proxy : std::exchange(service->units, {}))
-      if (!contains(standby->listeners, &Listener::unit, proxy)) add_once(draft.other_units, proxy);
+      if (!contains(standby->listeners(), &Listener::unit, proxy))
+        add_once(draft.other_units, proxy);
     service->containers = {holders.front().engine, pluck(holders, &NodeContainer::name)};
     draft.notes.erase("service.units");
     draft.notes["service.containers"] =
@@ -129,7 +129,7 @@ std::vector<OperatorStep> stop_early_containers(const Draft& draft, const Survey
   for (const NodeContainer& one : draft.containers)
     if (holds_volume(one, draft))
       steps.push_back(
-          {fmt::format("stop {} if it runs without the volume", one.name), node.name,
+          {fmt::format("stop {} if it runs without the volume", one.name), node.node,
            one.unit.empty()
                ? Argv{"sh", "-c", "$0 ps -q -f name=^$1$ | xargs -r $0 stop", one.engine, one.name}
                : Argv{"systemctl", "stop", one.unit},

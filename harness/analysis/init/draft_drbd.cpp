@@ -16,7 +16,7 @@ struct DrbdMember {
 
 const DrbdHost* section_of(const SurveyedNode& node, const DrbdMembers& files) {
   for (const DrbdHost& host : files.hosts)
-    if (host.is(node.name, node.addresses)) return &host;
+    if (host.is(node.node, node.known_lines("addresses"))) return &host;
   return nullptr;
 }
 
@@ -53,7 +53,7 @@ std::vector<std::string> not_asked(const std::vector<SurveyedNode>& nodes,
   std::vector<std::string> missing;
   for (const DrbdHost& host : files.hosts)
     if (std::ranges::none_of(nodes, [&host](const SurveyedNode& node) {
-          return host.is(node.name, node.addresses);
+          return host.is(node.node, node.known_lines("addresses"));
         }))
       missing.push_back(host.text());
   return missing;
@@ -86,8 +86,10 @@ struct Candidate {
 // What the node cannot tell, as with ZFS, is clear only if it has a single resource.
 bool lies_on(const SurveyedNode& node, const std::string& device, const Replicated& resource) {
   if (node.replicated.size() == 1) return true;
-  return std::ranges::any_of(node.devices_below, [&](const auto& below) {
-    return below.first == device && contains(resource.devices, below.second);
+  return std::ranges::any_of(pairs_of(node, "devices-below"), [&](const auto& below) {
+    return below.first == device &&
+           std::ranges::any_of(resource.state.volumes,
+                               [&](const auto& one) { return one.second.device == below.second; });
   });
 }
 
@@ -99,8 +101,11 @@ Candidate candidate_of(const DrbdMembers& files, const std::vector<SurveyedNode>
     const SurveyedNode& node = nodes[member.node];
     const DrbdHost* own = section_of(node, member.replicated->members);
     if (own != nullptr && own->disk.starts_with("/")) candidate.disk = own->disk;
-    candidate.size_kib = std::max(candidate.size_kib, member.replicated->size_kib);
-    for (const auto& [device, place] : node.volumes)
+    std::int64_t size_kib = 0;
+    for (const auto& [number, volume] : member.replicated->state.volumes)
+      size_kib += volume.size_kib.value_or(0);
+    candidate.size_kib = std::max(candidate.size_kib, size_kib);
+    for (const auto& [device, place] : pairs_of(node, "volumes"))
       if (lies_on(node, device, *member.replicated)) add_once(candidate.places, place);
   }
   return candidate;
@@ -129,9 +134,9 @@ std::vector<std::string> needed_by_service(const std::vector<SurveyedNode>& node
   if (route != nullptr) return route->storage.folders;
   std::vector<std::string> needed;
   for (const SurveyedNode& node : nodes)
-    if (const Listener* listener = node.listener({443, 80, 8443, 8080, 9200});
-        listener != nullptr && node.needs.contains(listener->unit))
-      std::ranges::copy(node.needs.at(listener->unit), std::back_inserter(needed));
+    if (const auto listener = node.listener({443, 80, 8443, 8080, 9200}))
+      std::ranges::copy(node.words_after("needs", listener->unit).value_or(Argv()),
+                        std::back_inserter(needed));
   // Every unit needs the root, and with it no volume in particular.
   std::erase_if(needed, [](const std::string& path) {
     return path == "/" || path == "/var/tmp" || path == "/tmp";
@@ -181,9 +186,9 @@ void take_first(const Candidate& first, Draft& draft) {
     Node& node = draft.cluster.nodes[member.node];
     drbd.nodes.push_back(node.name);
     if (member.replicated == nullptr) continue;
-    if (member.replicated->role == "Primary")
+    if (member.replicated->state.role == "Primary")
       node.roles.emplace_back("drbd-primary");
-    else if (!member.replicated->role.empty() && !member.replicated->diskless)
+    else if (member.replicated->state.observed() && !member.replicated->state.diskless_on_purpose())
       node.roles.emplace_back("drbd-secondary");
   }
 }
@@ -216,8 +221,8 @@ Status draft_drbd(const std::vector<SurveyedNode>& nodes, const DraftChoice& cho
       notes.push_back("not " + one.name +
                       ", which the service does not seem to use: runs only guard it");
   for (const SurveyedNode& one : nodes)
-    if (one.drbd_unread)
-      notes.push_back("unknown on " + one.name + ", where `drbdsetup events2` fails");
+    if (is_unknown(one.running_resources()))
+      notes.push_back("unknown on " + one.node + ", where `drbdsetup events2` fails");
   if (!notes.empty()) draft.notes["drbd"] = join(notes, "; ");
   return {};
 }

@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "harness/analysis/init/draft.h"
-#include "harness/analysis/init/draft_containers.h"
 #include "harness/execution/path/runbook_effects.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/pods_runbook.h"
+#include "harness/input/cluster/roles.h"
 #include "harness/input/kubernetes/objects.h"
 
 namespace ernstfall {
@@ -30,13 +30,13 @@ std::vector<Backend> backends_to_change(const std::vector<SurveyedNode>& nodes, 
                                         const Node& standby) {
   std::vector<Backend> found;
   for (const SurveyedNode& one : nodes) {
-    const Listener* listener = one.listener({443, 80, 8443, 8080});
-    if (listener == nullptr || one.name == primary.name || one.name == standby.name) continue;
-    for (const auto& [file, address] : one.backends) {
+    const auto listener = one.listener({443, 80, 8443, 8080});
+    if (!listener || one.node == primary.name || one.node == standby.name) continue;
+    for (const auto& [file, address] : pairs_of(one, "backends")) {
       const std::vector<std::string> own = primary.addresses();
       if (!contains(own, address)) continue;
-      if (!has(one.backends, file, standby.addresses()))
-        found.push_back({one.name, file, listener->unit, address, standby.address});
+      if (!has(pairs_of(one, "backends"), file, standby.addresses()))
+        found.push_back({one.node, file, listener->unit, address, standby.address});
     }
   }
   return found;
@@ -64,11 +64,12 @@ class RunbookDraft {
       Volume& volume = volumes_.emplace_back(Volume{view.drbd->resource, view.drbd->mount});
       const std::string unit = mount_unit(volume.mount);
       for (const SurveyedNode& node : nodes) {
-        for (const auto& [device, path] : node.volumes)
+        for (const auto& [device, path] : pairs_of(node, "volumes"))
           if (path == volume.mount) volume.device = device;
-        if (node.name != standby.name || !node.mounts.contains(unit)) continue;
+        const auto started = node.words_after("mounts", unit);
+        if (node.node != standby.name || !started) continue;
         volume.unit = unit;
-        volume.started_by_mount = node.mounts.at(unit);
+        volume.started_by_mount = *started;
       }
     }
   }
@@ -130,7 +131,7 @@ class RunbookDraft {
   }
   bool has_units() const { return cluster_.service && !cluster_.service->units.empty(); }
   const SurveyedNode& surveyed(const Node& node) const {
-    return *find_by(nodes_, &SurveyedNode::name, node.name);
+    return *find_by(nodes_, &SurveyedNode::node, node.name);
   }
 
   void serve_on(const Node& node) {
@@ -216,22 +217,13 @@ void name_nodes_in_kubernetes(Draft& draft) {
 
 void note_other_holders(const SurveyedNode& primary, Draft& draft) {
   Argv holders;
-  for (const std::string& line : primary.answers.lines("other-holders").value_or(Argv()))
+  for (const std::string& line : primary.known_lines("other-holders"))
     for (const std::string& place : draft.volume_places)
       if (line.starts_with(place + " ")) add_once(holders, line.substr(place.size() + 1));
   if (!holders.empty())
     draft.notes["runbook.restore"] = fmt::format(
         "INCOMPLETE: on {}, the volume is also held by {}. Add steps that stop and start that",
-        primary.name, on_one_line(join(holders, ", ")));
-}
-
-// Empty if nothing speaks against it. Deleting a pod is how Kubernetes wants it restarted.
-std::string why_no_restart(const std::vector<SurveyedNode>& nodes, const ServiceConfig& service) {
-  if (service.pods) return {};
-  for (const SurveyedNode& node : nodes)
-    if (!node.managers.empty())
-      return node.managers.front() + " may take a restart for a failure; add its own command";
-  return {};
+        primary.node, on_one_line(join(holders, ", ")));
 }
 
 }  // namespace
@@ -248,10 +240,14 @@ void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft) {
     units.insert(units.begin(), {"systemctl", "restart"});
     steps.front().run = units;
   }
-  if (const std::string why = why_no_restart(nodes, *cluster.service); !why.empty()) {
-    draft.notes["runbook.repair"] = "none: " + why;
-    return;
-  }
+  // Deleting a pod is how Kubernetes wants it restarted.
+  for (const SurveyedNode& node : nodes)
+    if (const Argv managers = node.known_lines("managers");
+        !managers.empty() && !cluster.service->pods) {
+      draft.notes["runbook.repair"] =
+          "none: " + managers.front() + " may take a restart for a failure; add its own command";
+      return;
+    }
   if (!cluster.runbook) cluster.runbook.emplace();
   cluster.runbook->repair = std::move(steps);
   draft.notes["runbook.repair"] =
@@ -260,22 +256,17 @@ void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft) {
 
 std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   const Cluster& cluster = draft.cluster;
-  const auto with_role = [&cluster](const char* role) {
-    return std::ranges::find_if(cluster.nodes,
-                                [role](const Node& node) { return node.has_role(role); });
-  };
-  const auto primary = with_role("drbd-primary");
-  const auto standby = with_role("drbd-secondary");
-  if (!cluster.drbd || primary == cluster.nodes.end() || standby == cluster.nodes.end())
-    return std::nullopt;
+  const Node* primary = cluster.find_node(node_with_role(cluster, "drbd-primary"));
+  const Node* standby = cluster.find_node(node_with_role(cluster, "drbd-secondary"));
+  if (!cluster.drbd || primary == nullptr || standby == nullptr) return std::nullopt;
   name_nodes_in_kubernetes(draft);
-  note_other_holders(*find_by(nodes, &SurveyedNode::name, primary->name), draft);
+  note_other_holders(*find_by(nodes, &SurveyedNode::node, primary->name), draft);
   if (auto managed = managed_runbook(nodes, *standby, draft)) return managed;
   RunbookDraft runbook(draft, nodes, *primary, *standby);
   std::vector<std::string> unseen;
   if (!runbook.finds_mount()) unseen.emplace_back("where the volume is mounted");
   if (!runbook.finds_way_in() && !cluster.serves_from_pods() &&
-      with_role("ingress") != cluster.nodes.end())
+      !nodes_with_role(cluster, "ingress").empty())
     unseen.push_back("how users are sent to " + standby->name);
   if (cluster.workloads.empty() && draft.other_units.empty() && draft.containers.empty() &&
       restart_service(cluster).empty())

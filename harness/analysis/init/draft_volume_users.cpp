@@ -1,6 +1,5 @@
 // draft_volume_users: the pods and units that must stop before the volume can move.
 #include "harness/analysis/init/draft.h"
-#include "harness/analysis/init/draft_containers.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/pods_runbook.h"
 #include "harness/input/kubernetes/objects.h"
@@ -9,11 +8,8 @@ namespace ernstfall {
 namespace {
 
 // The same path on a node without the volume is another folder.
-bool uses_volume(const OwnedPod& one, const Draft& draft) {
-  const auto address = nlohmann::json::array(
-      {nlohmann::json::object({{"address", json_text_at(one.pod, {"status", "hostIP"})}})});
-  const Node* node = draft.cluster.find_node(
-      own_node_name(draft.cluster, json_text_at(one.pod, {"spec", "nodeName"}), address));
+bool uses_volume(const ApiLists& api, const OwnedPod& one, const Draft& draft) {
+  const Node* node = draft.cluster.find_node(node_of_pod(draft.cluster, api, one.pod));
   if (node != nullptr && !node->has_role("drbd-primary")) return false;
   for (const std::string& place : draft.volume_places)
     for (const std::string& folder : one.storage.folders)
@@ -48,13 +44,13 @@ void draft_workloads(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   std::vector<Workload>& workloads = draft.cluster.workloads;
   std::vector<std::string> notes;
   for (const SurveyedNode& node : nodes)
-    for (const OwnedPod& one : node.pods) {
+    for (const OwnedPod& one : read_pod_owners(node)) {
       const bool serves = serves_users(draft.cluster, one.pod);
-      const bool holds_volume = uses_volume(one, draft);
+      const bool holds_volume = uses_volume(node, one, draft);
       if (!holds_volume && !(serves && one.can_be_stopped)) continue;
       add_once(notes, workload_note(one));
       const auto is_same = [&one](const Workload& known) {
-        return known.name == one.owner.name && known.pods.name_space == one.owner.pods.name_space;
+        return is_same_workload(known, one.owner);
       };
       if (one.can_be_stopped && std::ranges::none_of(workloads, is_same))
         workloads.insert(serves ? workloads.begin() : workloads.end(), one.owner);
@@ -69,7 +65,7 @@ void draft_workloads(const std::vector<SurveyedNode>& nodes, Draft& draft) {
 void draft_other_units(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   auto& service = draft.cluster.service;
   for (const SurveyedNode& node : nodes)
-    for (const auto& [place, unit] : node.volume_users)
+    for (const auto& [place, unit] : pairs_of(node, "volume-users"))
       if (contains(draft.volume_places, place) && !only_hosts(unit) &&
           !(service && contains(service->units, unit)))
         add_once(draft.other_units, unit);

@@ -1,6 +1,5 @@
 // k3d: nodes are named after their containers, and users arrive at a published port.
-#include "harness/analysis/init/k3d.h"
-
+#include "harness/analysis/init/draft.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/config/yaml_decoder.h"
 
@@ -63,13 +62,12 @@ Result<Draft> draft_k3d(std::vector<SurveyedNode> nodes, const K3dClusters& clus
                         const std::string& name, const DraftChoice& choice) {
   const std::string prefix = "k3d-" + name + "-";
   for (SurveyedNode& node : nodes) {
-    if (node.name.starts_with(prefix)) node.name.erase(0, prefix.size());
-    node.routes = read_routes(ApiLists(node.answers),
-                              choice.url.empty() ? "localhost" : host_of_url(choice.url));
+    if (node.node.starts_with(prefix)) node.node.erase(0, prefix.size());
+    node.routes = read_routes(node, choice.url.empty() ? "localhost" : host_of_url(choice.url));
   }
   ERNSTFALL_TRY(Draft draft, draft_cluster(nodes, choice));
   draft.users_reach.clear();
-  const bool has_agents = !std::ranges::all_of(nodes, &SurveyedNode::control);
+  const bool has_agents = !std::ranges::all_of(nodes, &SurveyedNode::is_control);
   for (Node& node : draft.cluster.nodes)
     if (!has_agents || !node.has_role("control")) node.roles.emplace_back("service");
   if (nodes.size() == 1)

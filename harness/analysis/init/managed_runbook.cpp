@@ -11,7 +11,7 @@ using std::chrono::minutes;
 Runbook with_reactor(const SurveyedNode& standby, const Cluster& cluster) {
   Runbook runbook;
   for (const Cluster& view : cluster.each_resource())
-    for (const auto& [configuration, resource] : standby.promoters) {
+    for (const auto& [configuration, resource] : pairs_of(standby, "promoters")) {
       if (resource != view.drbd->resource) continue;
       runbook.steps.push_back(
           {"have drbd-reactor start " + resource,
@@ -64,7 +64,7 @@ Runbook with_kubelet(const std::string& control, const std::string& primary,
 std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, const Node& standby,
                                        Draft& draft) {
   const Cluster& cluster = draft.cluster;
-  const SurveyedNode& surveyed = *find_by(nodes, &SurveyedNode::name, standby.name);
+  const SurveyedNode& surveyed = *find_by(nodes, &SurveyedNode::node, standby.name);
   const auto managed_by = [&draft](const std::string& manager, Runbook runbook) {
     draft.notes["runbook"] = manager + " promotes and mounts, so these are its commands";
     return runbook;
@@ -72,9 +72,9 @@ std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, c
   if (cluster.drbd->mount.empty() && cluster.serves_from_pods())
     return managed_by("Kubernetes", with_kubelet("{control}", "{primary}", "{standby}"));
   if (Runbook runbook = with_reactor(surveyed, cluster);
-      contains(surveyed.managers, "drbd-reactor") && !runbook.steps.empty())
+      contains(surveyed.known_lines("managers"), "drbd-reactor") && !runbook.steps.empty())
     return managed_by("drbd-reactor", std::move(runbook));
-  if (contains(surveyed.managers, "pacemaker"))
+  if (contains(surveyed.known_lines("managers"), "pacemaker"))
     return managed_by("Pacemaker", with_pacemaker("{standby}"));
   return std::nullopt;
 }

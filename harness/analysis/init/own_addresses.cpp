@@ -1,11 +1,11 @@
 // own_addresses: by who knows an address, and which networks two nodes are in; never by the name of an interface.
-#include "harness/analysis/init/own_addresses.h"
-
 #include <arpa/inet.h>
 
 #include <algorithm>
 #include <array>
 #include <set>
+
+#include "harness/analysis/init/survey.h"
 
 namespace ernstfall {
 namespace {
@@ -50,9 +50,10 @@ std::vector<std::vector<std::string>> own_addresses(const std::vector<SurveyedNo
   std::set<std::string> known;
   std::multiset<std::string> had;
   for (const SurveyedNode& node : nodes) {
-    known.insert(node.reached.begin(), node.reached.end());
+    for (const std::string& address : node.reached()) known.insert(address);
     std::vector<Address>& here = all.emplace_back();
-    for (const std::string& text : node.addresses) here.push_back(parse_address(text));
+    for (const std::string& text : node.known_lines("addresses"))
+      here.push_back(parse_address(text));
     std::set<std::string> once;
     for (const Address& address : here) once.insert(address.ip);
     had.insert(once.begin(), once.end());

@@ -2,7 +2,6 @@
 // and the rule fires where the value of its condition is not zero.
 #include "harness/analysis/limits/grafana_rules.h"
 
-#include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
@@ -176,44 +175,6 @@ GrafanaRules translate_grafana_rules(const nlohmann::json& folders, const Labels
         translate_rule(rule, promql_seconds(json_text_at(group, {"interval"})).value_or(0),
                        source_types, rules);
   return rules;
-}
-
-void add_grafana_rule(std::string& file, const ThresholdRule& rule, const GrafanaPlace& place) {
-  if (file.empty())
-    file =
-        "# Written by `ernstfall limits` for Grafana's folder provisioning/alerting: each alert "
-        "fires 10 % before a limit.\napiVersion: 1\ngroups:\n  - name: ernstfall-limits\n"
-        "    folder: Ernstfall\n    interval: 1m\n    rules:\n";
-  // Grafana puts its environment's variables into every text but a step's model.
-  const auto literal = [](const std::string& text) {
-    return quoted_text(replace_all(text, "$", "$$"));
-  };
-  file += fmt::format(
-      R"(      - uid: ernstfall-{0}
-        title: {1}
-        condition: beyond
-        data:
-          - refId: level
-            datasourceUid: {2}
-            relativeTimeRange: {{from: 600, to: 0}}
-            model: {{refId: level, instant: true, range: false, expr: {3}}}
-          - refId: beyond
-            datasourceUid: __expr__
-            relativeTimeRange: {{from: 0, to: 0}}
-            model: {{refId: beyond, type: threshold, expression: level, conditions: [{{evaluator: {{type: {4}, params: [{5}]}}}}]}}
-        for: {6}
-        noDataState: OK
-        execErrState: Error
-        labels: {{severity: warning, limit: {7}}}
-        annotations: {{summary: {8}}}
-)",
-      sha256_hex(rule.name + rule.limit).substr(0, 16), literal(rule.name + " " + rule.limit),
-      place.source_uid.empty() ? "$PROMETHEUS_UID" : literal(place.source_uid),
-      quoted_text(rule.expression), rule.fires_above ? "gt" : "lt", rule.threshold, rule.wait,
-      literal(rule.limit), literal(rule.summary));
-  if (!place.contact_point.empty())
-    file += fmt::format("        notification_settings: {{receiver: {}}}\n",
-                        literal(place.contact_point));
 }
 
 }  // namespace ernstfall

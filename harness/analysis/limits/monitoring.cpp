@@ -5,7 +5,6 @@
 
 #include "harness/analysis/limits/alerts.h"
 #include "harness/analysis/limits/missing_rules.h"
-#include "harness/analysis/limits/rule_sources.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
 #include "probes/prometheus.h"
@@ -13,18 +12,17 @@
 namespace ernstfall {
 namespace {
 
-constexpr Nanos kAskMonitoringMax = std::chrono::seconds(5);  // scaled
-constexpr Nanos kJudgeAlertsMax = std::chrono::minutes(2);    // scaled
+constexpr Nanos kJudgeAlertsMax = std::chrono::minutes(2);  // scaled
 constexpr std::size_t kPromtoolsAtOnce = 4;
 
 class Monitoring {
  public:
-  Monitoring(LimitsReport& report, const Cluster& cluster, HttpEngine& http,
+  Monitoring(LimitsReport& report, const Cluster& cluster, const MonitoringApi& api,
              const std::stop_token& stop)
-      : report_(report), cluster_(cluster), http_(http), stop_(stop) {}
+      : report_(report), cluster_(cluster), api_(api), stop_(stop) {}
 
   Status add_all() {
-    rules_ = fetch_rules(cluster_, http_, cluster_.scaled(kAskMonitoringMax), stop_);
+    rules_ = fetch_rules(cluster_, api_);
     ERNSTFALL_CHECK(find_all_series());
     std::ranges::copy(rules_.problems, std::back_inserter(report_.missing));
     report_.alert_notes = rules_.notes;
@@ -41,13 +39,8 @@ class Monitoring {
   }
 
  private:
-  Result<nlohmann::json> ask(const std::string& what) const {
-    return ask_prometheus(http_, cluster_.prometheus.value(), what,
-                          cluster_.scaled(kAskMonitoringMax), stop_);
-  }
-
   Result<std::vector<ExportedSeries>> query(const std::string& promql) const {
-    ERNSTFALL_TRY(const nlohmann::json data, ask(prometheus_query(promql)));
+    ERNSTFALL_TRY(const nlohmann::json data, api_.prometheus(prometheus_query(promql)));
     std::vector<ExportedSeries> found;
     for (const auto& one : json_at(data, {"result"}))
       if (const auto value = prometheus_value(json_at(one, {"value"}))) {
@@ -155,7 +148,7 @@ class Monitoring {
 
   LimitsReport& report_;
   const Cluster& cluster_;
-  HttpEngine& http_;
+  const MonitoringApi& api_;
   const std::stop_token& stop_;
   OwnersRules rules_;
   std::map<Resource, std::vector<PrometheusRule>> rules_by_resource_;
@@ -165,15 +158,13 @@ class Monitoring {
 
 }  // namespace
 
-void add_monitoring(LimitsReport& report, const Cluster& cluster, const World& world,
+void add_monitoring(LimitsReport& report, const Cluster& cluster, const MonitoringApi& api,
                     const std::stop_token& stop) {
   if (!cluster.prometheus) {
     report.missing.emplace_back(Msg::lim_no_prometheus);
     return;
   }
-  const RunClock clock;
-  const Status added = world.http(clock).and_then(
-      [&](const auto& http) { return Monitoring(report, cluster, *http, stop).add_all(); });
+  const Status added = Monitoring(report, cluster, api, stop).add_all();
   if (!added) report.missing.push_back({Msg::lim_prometheus_failed, {to_string(added.error())}});
 }
 

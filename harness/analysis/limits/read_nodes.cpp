@@ -1,26 +1,13 @@
 // read_nodes: the sections of resources.sh, as rows.
 #include "harness/analysis/limits/read_nodes.h"
 
-#include "embedded/limits.h"
-#include "harness/analysis/check/gather.h"
-#include "harness/execution/inject/ask_sections.h"
+#include "harness/execution/facts/host_sections.h"
 #include "harness/execution/run/timing/wait_times.h"
 #include "harness/foundation/core/lists.h"
-#include "harness/foundation/core/parallel.h"
 #include "harness/foundation/core/units.h"
 
 namespace ernstfall {
 namespace {
-
-constexpr Nanos kReadNodeMax = std::chrono::seconds(30);  // scaled
-
-// Empty where the kubelet mounts one.
-Argv volume_mounts(const Cluster& cluster) {
-  Argv mounts;
-  for (const Cluster& view : cluster.each_resource())
-    if (view.drbd) mounts.push_back(view.drbd->mount);
-  return mounts;
-}
 
 // A line of numbers, and maybe a name after them.
 struct Counts {
@@ -30,12 +17,12 @@ struct Counts {
 
 class NodeRows {
  public:
-  NodeRows(const Cluster& cluster, const Node& node, const Answers& answers, LimitsReport& report)
-      : cluster_(cluster), node_(node), answers_(answers), report_(report) {}
+  NodeRows(const Cluster& cluster, const Node& node, const NodeFacts& facts, LimitsReport& report)
+      : cluster_(cluster), node_(node), facts_(facts), report_(report) {}
 
   void add_all() {
-    const auto kubelet = answers_.text("kubelet");
-    knows_kubelet_ = kubelet || kubelet.error().code == Errc::unsupported;
+    const auto kubelet = facts_.text("kubelet");
+    knows_kubelet_ = !is_unknown(kubelet);
     note_unread("kubelet", kubelet);
     add_file_systems(Resource::root_disk, "system-", lines("system-mounts"));
     const bool serves = add_file_systems(Resource::data_volume, "volume-", volume_mounts(cluster_));
@@ -48,10 +35,10 @@ class NodeRows {
       add(Resource::processor, {}, numbers[1], numbers[0]);
     add_capped();
     report_.page_cache =
-        std::max(report_.page_cache, page_cache_time(answers_.text("writeback").value_or("")));
-    const auto pools = host_facts(node_.name, answers_, {}).thin_pools;
+        std::max(report_.page_cache, page_cache_time(facts_.text("writeback").value_or("")));
+    const auto pools = thin_pools_of(facts_);
     note_unread("thin-pools", pools);
-    for (const ThinPoolFacts& pool : pools.value_or(std::vector<ThinPoolFacts>()))
+    for (const ThinPool& pool : pools.value_or(std::vector<ThinPool>()))
       set(add(Resource::thin_pool, pool.name, pool.used_percent, 100), 100, LimitOrigin::size,
           Msg::lim_pool_stops);
     if (cluster_.drbd && node_.has_copy() && !serves) add_standby(cluster_.drbd->line_bits_per_s);
@@ -60,12 +47,12 @@ class NodeRows {
  private:
   template <typename Value>
   void note_unread(const std::string& section, const Result<Value>& said) {
-    if (!said && said.error().code != Errc::unsupported)
+    if (is_unknown(said))
       report_.unread.push_back(labelled(node_.name, labelled(section, said.error().what)));
   }
 
   Argv lines(const std::string& section) {
-    const auto said = answers_.lines(section);
+    const auto said = facts_.lines(section);
     note_unread(section, said);
     return said.value_or(Argv());
   }
@@ -73,7 +60,7 @@ class NodeRows {
   std::vector<Counts> counts(const std::string& section, std::size_t wanted) {
     std::vector<Counts> all;
     Argv said = lines(section);
-    if (said.empty() && section != "capped" && answers_.text(section)) said.emplace_back();
+    if (said.empty() && section != "capped" && facts_.text(section)) said.emplace_back();
     for (const std::string& line : said) {
       Counts one;
       for (const std::string& word : words_of(line)) {
@@ -154,45 +141,30 @@ class NodeRows {
 
   const Cluster& cluster_;
   const Node& node_;
-  const Answers& answers_;
+  const NodeFacts& facts_;
   LimitsReport& report_;
   bool knows_kubelet_ = true;
 };
 
 }  // namespace
 
-LimitsReport limits_from(const Cluster& cluster, std::vector<Answers> answers) {
+LimitsReport limits_from(const ClusterFacts& facts) {
+  const Cluster& cluster = facts.cluster;
   LimitsReport report;
   report.cluster = cluster.name;
-  for (std::size_t i = 0; i < answers.size(); ++i) {
-    answers[i].must_have({"system-mounts", "system-0", "memory", "processor"});
-    if (answers[i].whole())
-      NodeRows(cluster, cluster.nodes[i], answers[i], report).add_all();
+  report.read_utc = facts.read_utc;
+  for (NodeFacts node : facts.nodes) {
+    node.must_have({"system-mounts", "system-0", "memory", "processor"});
+    if (node.whole)
+      NodeRows(cluster, *cluster.find_node(node.node), node, report).add_all();
     else
-      report.unread.push_back(labelled(cluster.nodes[i].name, answers[i].whole().error().what));
+      report.unread.push_back(labelled(node.node, node.whole.error().what));
   }
   for (const std::string& mount : volume_mounts(cluster))
     if (mount.empty())
       add_once(report.unread, Text(Msg::lim_mounted_by_kubelet));
     else if (!contains(report.limits, &Limit::place, mount))
       report.unread.push_back({Msg::lim_not_mounted, {mount}});
-  return report;
-}
-
-LimitsReport read_limits(const NodeSet& nodes, const std::stop_token& stop) {
-  const Cluster& cluster = nodes.cluster();
-  const Deadline deadline = Deadline::after(cluster.scaled(kReadNodeMax));
-  std::vector<Answers> answers(cluster.nodes.size(), Answers(std::string_view()));
-  in_parallel(cluster.nodes, [&](const Node& node) {
-    Argv args{"", cluster.service ? join(cluster.service->units, " ") : ""};
-    if (cluster.drbd && node.has_copy()) args.front() = cluster.drbd->disk;
-    if (cluster.runs_drbd(node.name))
-      std::ranges::copy(volume_mounts(cluster), std::back_inserter(args));
-    answers[static_cast<std::size_t>(&node - cluster.nodes.data())] =
-        ask_sections(nodes, node.name, embedded::resources_sh, args, deadline, stop);
-  });
-  LimitsReport report = limits_from(cluster, std::move(answers));
-  report.read_utc = format_utc(wall_now());
   return report;
 }
 

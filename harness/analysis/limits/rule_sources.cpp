@@ -4,8 +4,6 @@
 #include "harness/analysis/limits/grafana_rules.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/http/url.h"
-#include "probes/prometheus.h"
-#include "probes/service_request.h"
 
 namespace ernstfall {
 namespace {
@@ -19,12 +17,11 @@ bool leads_somewhere(const nlohmann::json& contact_point) {
 
 class RuleFetcher {
  public:
-  RuleFetcher(const Cluster& cluster, HttpEngine& http, Nanos longest, const std::stop_token& stop)
-      : cluster_(cluster), http_(http), longest_(longest), stop_(stop) {}
+  RuleFetcher(const Cluster& cluster, const MonitoringApi& api) : cluster_(cluster), api_(api) {}
 
   OwnersRules fetch() && {
     note_gap(add_prometheus());
-    if (cluster_.grafana) note_gap(add_grafana(*cluster_.grafana));
+    if (cluster_.grafana) note_gap(add_grafana());
     if (!rules_.has_gaps && rules_.untranslated.empty() && !has_alerts_) {
       rules_.has_gaps = true;
       rules_.notes.emplace_back(Msg::lim_no_rules);
@@ -54,11 +51,8 @@ class RuleFetcher {
   }
 
   Status add_prometheus() {
-    const auto ask = [this](const std::string& what) {
-      return ask_prometheus(http_, cluster_.prometheus.value(), what, longest_, stop_);
-    };
-    ERNSTFALL_TRY(const nlohmann::json groups, ask("rules"));
-    const nlohmann::json managers = ask("alertmanagers").value_or(nlohmann::json());
+    ERNSTFALL_TRY(const nlohmann::json groups, api_.prometheus("rules"));
+    const nlohmann::json managers = api_.prometheus("alertmanagers").value_or(nlohmann::json());
     add(parse_rules(groups),
         delivery_by(json_at(managers, {"activeAlertmanagers"}),
                     [](const nlohmann::json&) { return true; }),
@@ -66,33 +60,11 @@ class RuleFetcher {
     return {};
   }
 
-  Result<nlohmann::json> ask_grafana(const GrafanaConfig& grafana, std::string_view path) const {
-    ERNSTFALL_TRY(HttpRequest request, request_with_login(grafana, join_url(grafana.url, path)));
-    ERNSTFALL_TRY(const std::string token, read_secret(grafana.token));
-    if (!token.empty()) request.headers.push_back("Authorization: Bearer " + token);
-    request.timeout = longest_;
-    request.max_body_bytes = 16U << 20U;
-    ERNSTFALL_TRY(const HttpResponse response, http_.perform(std::move(request), stop_));
-    if (!response.completed())
-      return fail_at(Errc::unreachable, grafana.url, "Grafana did not answer: {}", response.error);
-    if (response.status == 401 || response.status == 403)
-      return fail_at(
-          Errc::refused, grafana.url,
-          "HTTP {}: expected a `token` or `user` under `grafana` that may read alert rules",
-          response.status);
-    auto answer = nlohmann::json::parse(response.body, nullptr, false);
-    // Some versions answer a list of rules with 202.
-    if (response.status / 100 != 2 || !answer.is_structured())
-      return fail_at(Errc::protocol, grafana.url, "HTTP {} to {}, expected 200 with Grafana's JSON",
-                     response.status, path);
-    return answer;
-  }
-
   // Of several Prometheus servers, ours is the one with our URL, or else Grafana's default.
-  Labels read_source_types(const GrafanaConfig& grafana) {
+  Labels read_source_types() {
     Labels types;
     int best_rank = -1;
-    for (const auto& source : ask_grafana(grafana, "/api/datasources").value_or(nlohmann::json())) {
+    for (const auto& source : api_.grafana("/api/datasources").value_or(nlohmann::json())) {
       const std::string uid = json_text_at(source, {"uid"});
       types[uid] = json_text_at(source, {"type"});
       const bool is_ours = join_url(json_text_at(source, {"url"}), "") ==
@@ -130,18 +102,17 @@ class RuleFetcher {
     if (by_policy != Delivery::somebody) rules_.grafana.contact_point = usual;
   }
 
-  Status add_grafana(const GrafanaConfig& grafana) {
-    ERNSTFALL_TRY(const nlohmann::json folders,
-                  ask_grafana(grafana, "/api/ruler/grafana/api/v1/rules"));
-    GrafanaRules found = translate_grafana_rules(folders, read_source_types(grafana));
+  Status add_grafana() {
+    ERNSTFALL_TRY(const nlohmann::json folders, api_.grafana("/api/ruler/grafana/api/v1/rules"));
+    GrafanaRules found = translate_grafana_rules(folders, read_source_types());
     const nlohmann::json contact_points =
-        ask_grafana(grafana, "/api/v1/provisioning/contact-points").value_or(nlohmann::json());
+        api_.grafana("/api/v1/provisioning/contact-points").value_or(nlohmann::json());
     const std::size_t first = rules_.seen.size();
     add(std::move(found.translated), delivery_by(contact_points, leads_somewhere),
         Msg::lim_no_contact_point, Msg::lim_contact_point_unknown);
     if (delivery_by(contact_points, leads_somewhere) == Delivery::somebody)
       follow_routing(std::span(rules_.seen).subspan(first), contact_points,
-                     ask_grafana(grafana, "/api/v1/provisioning/policies").value_or(Json()));
+                     api_.grafana("/api/v1/provisioning/policies").value_or(Json()));
     rules_.untranslated = std::move(found.untranslated);
     if (!rules_.untranslated.empty())
       rules_.notes.push_back(
@@ -151,9 +122,7 @@ class RuleFetcher {
   }
 
   const Cluster& cluster_;
-  HttpEngine& http_;
-  Nanos longest_;
-  const std::stop_token& stop_;
+  const MonitoringApi& api_;
   OwnersRules rules_;
   bool has_alerts_ = false;
 };
@@ -168,9 +137,8 @@ bool OwnersRules::may_hide_alert_for(Resource resource) const {
   return !rules_about(metrics_of(resource), hidden).empty();
 }
 
-OwnersRules fetch_rules(const Cluster& cluster, HttpEngine& http, Nanos longest,
-                        const std::stop_token& stop) {
-  return RuleFetcher(cluster, http, longest, stop).fetch();
+OwnersRules fetch_rules(const Cluster& cluster, const MonitoringApi& api) {
+  return RuleFetcher(cluster, api).fetch();
 }
 
 }  // namespace ernstfall

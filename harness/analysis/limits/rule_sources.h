@@ -2,9 +2,14 @@
 #pragma once
 
 #include "harness/analysis/limits/grafana_rules.h"
-#include "harness/foundation/http/engine.h"
 
 namespace ernstfall {
+
+// Each sends one GET, with the path below the API of Prometheus or below the URL of Grafana.
+struct MonitoringApi {
+  std::function<Result<Json>(const std::string&)> prometheus;
+  std::function<Result<Json>(const std::string&)> grafana;
+};
 
 struct OwnersRules {
   std::vector<PrometheusRule> seen;
@@ -18,7 +23,6 @@ struct OwnersRules {
   bool may_hide_alert_for(Resource resource) const;
 };
 
-OwnersRules fetch_rules(const Cluster& cluster, HttpEngine& http, Nanos longest,
-                        const std::stop_token& stop);
+OwnersRules fetch_rules(const Cluster& cluster, const MonitoringApi& api);
 
 }  // namespace ernstfall

@@ -138,10 +138,24 @@ Advice decide(const State& state) {
   return advice;
 }
 
+// The service has answered, so the rest of the cluster is judged as if it served.
+Advice decide_while_closed(State state) {
+  state.service_answers = true;
+  Advice advice = decide(state);
+  advice.users_served = false;
+  std::erase(advice.reasons, Text(Msg::now_try_upload));
+  advice.reasons.insert(advice.reasons.begin(),
+                        state.is_in_maintenance ? Msg::now_maintenance : Msg::now_expired);
+  if (advice.which == Case::healthy)
+    advice.which = state.is_in_maintenance ? Case::maintenance : Case::certificate_expired;
+  return advice;
+}
+
 }  // namespace
 
 Advice advise(const State& state) {
-  Advice advice = decide(state);
+  const bool is_closed = state.is_in_maintenance || state.certificate_has_expired;
+  Advice advice = is_closed ? decide_while_closed(state) : decide(state);
   keep_apart(state, advice);
   return advice;
 }

@@ -35,6 +35,8 @@ enum class Case : std::uint8_t {
   pod_not_ready,
   pods_stranded,
   wrong_backend,
+  maintenance,
+  certificate_expired,
   unexplained
 };
 inline constexpr std::size_t kCases = static_cast<std::size_t>(Case::unexplained) + 1;

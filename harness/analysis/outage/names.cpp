@@ -37,12 +37,15 @@ std::string_view name_of(Kubelet kubelet) {
 }
 
 std::string_view name_of(Case which) {
-  constexpr std::array kNames{
-      "healthy",       "degraded",      "split-brain",      "changing",        "entry-down",
-      "no-copy",       "drbd-down",     "disconnected",     "suspended",       "no-quorum",
-      "no-primary",    "failover",      "forced-promotion", "network",         "not-mounted",
-      "read-only",     "full",          "kubelet-stopped",  "service-stopped", "pod-not-ready",
-      "pods-stranded", "wrong-backend", "unexplained"};
+  constexpr std::array kNames{"healthy",          "degraded",      "split-brain",
+                              "changing",         "entry-down",    "no-copy",
+                              "drbd-down",        "disconnected",  "suspended",
+                              "no-quorum",        "no-primary",    "failover",
+                              "forced-promotion", "network",       "not-mounted",
+                              "read-only",        "full",          "kubelet-stopped",
+                              "service-stopped",  "pod-not-ready", "pods-stranded",
+                              "wrong-backend",    "maintenance",   "certificate-expired",
+                              "unexplained"};
   static_assert(kNames.size() == kCases);
   return kNames.at(static_cast<std::size_t>(which));
 }

@@ -15,6 +15,7 @@ struct Script {
 
   void add(const std::string& node, Argv run);  // of words that are no secrets
   void add(const Steps& steps);
+  void note(const Text& more) { commands.note = sentences(commands.note, more); }
   // On a control node that is left.
   void add_on_control(Steps steps);
   void kubectl(Argv words);

@@ -188,8 +188,7 @@ class ServiceCommands {
     }
     tell_parts("start", all_parts());
     on_pods("delete");
-    script_.commands.note =
-        sentences(script_.commands.note, {Msg::now_without_runbook, {why.what}});
+    script_.note({Msg::now_without_runbook, {why.what}});
   }
 
   void ask_manager() {
@@ -200,7 +199,7 @@ class ServiceCommands {
       here({"crm_mon", "-1rf"});
     }
     if (script_.state.users_sent_to != node_) add_steps_that_send_users();
-    script_.commands.note = sentences(script_.commands.note, {Msg::now_managed, {member_.manager}});
+    script_.note({Msg::now_managed, {member_.manager}});
   }
 
   void add_steps_that_send_users() {

@@ -94,6 +94,9 @@ struct State {
   std::string users_sent_to{};  // the only copy that the entry point's configuration names
   Argv others_away{};           // nodes that are neither members nor the entry point
   std::vector<StrandedPods> stranded{};
+  // By meaning_of() the answer of the status page. No restart and no failover cures them.
+  bool is_in_maintenance = false;
+  bool certificate_has_expired = false;
 
   const Member* find(const std::string& node) const;
   // A connection that another member has to it, or nullptr.

@@ -1,1 +1,1 @@
-ernstfall_module(twin ernstfall_drbd ernstfall_check ernstfall_lab ernstfall_config ernstfall_path)
+ernstfall_module(twin ernstfall_drbd ernstfall_facts ernstfall_lab ernstfall_config)

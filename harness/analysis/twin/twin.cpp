@@ -43,12 +43,6 @@ std::string setting(const std::vector<DrbdFacts>& drbd, const char* name) {
   return {};
 }
 
-bool is_nine(const std::vector<DrbdFacts>& drbd) {
-  return std::any_of(drbd.begin(), drbd.end(), [](const DrbdFacts& node) {
-    return node.version && node.version->starts_with("9.");
-  });
-}
-
 bool has_no_copy(const DrbdFacts& node) {
   if (!node.config) return false;
   for (const DrbdMembers& members : drbd_members(*node.config))
@@ -63,9 +57,8 @@ void copy_drbd(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
   std::vector<std::string> with_disk;
   std::vector<std::string> without;
   for (const std::string& name : cluster.drbd->nodes) {
-    const auto facts = std::find_if(drbd.begin(), drbd.end(),
-                                    [&name](const DrbdFacts& one) { return one.node == name; });
-    const bool diskless = facts != drbd.end() && has_no_copy(*facts);
+    const DrbdFacts* facts = find_by(drbd, &DrbdFacts::node, name);
+    const bool diskless = facts != nullptr && has_no_copy(*facts);
     (diskless || with_disk.size() == 2 ? without : with_disk).push_back(name);
   }
   if (with_disk.size() == 2 && cluster.find_node(with_disk[1])->has_role("drbd-primary"))
@@ -77,7 +70,9 @@ void copy_drbd(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
     lab.drbd_protocol = protocol;
   lab.drbd_net = settings(drbd, kNetOptions);
   lab.drbd_disk = settings(drbd, kDiskOptions);
-  lab.drbd_nine = is_nine(drbd) && programs.drbd_nine;
+  lab.drbd_nine = programs.drbd_nine && std::ranges::any_of(drbd, [](const DrbdFacts& node) {
+                    return node.version().value_or("").starts_with("9.");
+                  });
   const std::string quorum = setting(drbd, "quorum");
   const bool has_quorum = !quorum.empty() && quorum != "off";
   if (lab.drbd_nine) {
@@ -194,12 +189,12 @@ std::string twin_name(const Cluster& cluster, const char* ending) {
   return name_in_lab(cluster.name, kMaxName) + ending;
 }
 
-void copy_hardening(const Answers& said, std::size_t node, Topology& lab) {
+void copy_hardening(const NodeFacts& said, std::size_t node, Topology& lab) {
   lab.needrestart = lab.needrestart || said.text("needrestart").has_value();
-  const Result<std::string> kind = said.text("firewall");
+  const Result<std::string> kind = said.word("firewall");
   if (!kind) add_once(lab.twin->lacks, std::string("firewall"));
-  if (!kind || trim(*kind) == "none") return;
-  lab.nodes.at(node).firewall = trim(*kind) == "ufw" ? LabFirewall::ufw : LabFirewall::nftables;
+  if (!kind || *kind == "none") return;
+  lab.nodes.at(node).firewall = *kind == "ufw" ? LabFirewall::ufw : LabFirewall::nftables;
   // The owner's rules are not copied; each step asks the real cluster for the ports that it needs.
   lab.firewall_trusts_pods = true;
 }

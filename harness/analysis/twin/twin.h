@@ -4,11 +4,7 @@
 //   cluster file + what its nodes say -> topology file -> `ernstfall lab up`
 #pragma once
 
-#include <map>
-#include <string>
-
-#include "harness/analysis/check/facts.h"
-#include "harness/execution/path/path.h"
+#include "harness/execution/facts/cluster_facts.h"
 #include "lab/topology.h"
 
 namespace ernstfall {
@@ -23,7 +19,7 @@ Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& d
                          const GivenPrograms& programs,
                          const std::optional<LabK3s>& kubernetes = {}, const UserPath& path = {});
 // Gives the twin's node the firewall and needrestart that hardening.sh has found on the real one.
-void copy_hardening(const Answers& said, std::size_t node, Topology& lab);
+void copy_hardening(const NodeFacts& said, std::size_t node, Topology& lab);
 // Readable YAML for load_topology().
 std::string topology_text(const Topology& topology);
 

@@ -1,7 +1,7 @@
 // check_until_fit: asks again while a rule of `check` finds something.
 #include "harness/commands/check/check_until_fit.h"
 
-#include "harness/analysis/check/gather.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/foundation/core/units.h"
 
 namespace ernstfall {
@@ -22,7 +22,32 @@ std::string in_the_way(const LintReport& report) {
   return text;
 }
 
+// What each side of a split brain has written, where its volume is mounted.
+Text changed_files_text(const Result<Argv>& files) {
+  if (!files) return Msg::now_files_unread;
+  return files->empty() ? Text(Msg::now_files_none)
+                        : Text(Msg::now_files, {on_one_line(join(*files, ", "))});
+}
+
 }  // namespace
+
+LintReport check_cluster_now(const NodeSet& nodes, const LintChoice& choice,
+                             const std::stop_token& stop) {
+  const SteadyTime begun = steady_now();
+  const WantedFacts wanted{.target = choice.target,
+                           .hurries = choice.hurries,
+                           .power_controls = choice.takes(*find_lint_rule("host.power-control")),
+                           .verified_steps = true};
+  const ClusterFacts facts = read_facts(nodes, wanted, stop);
+  LintReport report = lint(facts, choice);
+  if (report.situation.advice.promotion == outage::Promotion::split_brain)
+    for (const DrbdFacts& one : facts.drbd)
+      if (one.running() && !one.state->diskless_on_purpose())
+        report.situation.nodes.push_back(
+            labelled(one.node, changed_files_text(read_changed_files(nodes, one, stop))));
+  report.took = steady_now() - begun;
+  return report;
+}
 
 ExitCode exit_code_for(const LintReport& report) {
   switch (report.verdict()) {

@@ -1,7 +1,8 @@
 // restart_guard: finds the nodes that a run may restart, and asks the rules about them.
 #include "harness/commands/check/restart_guard.h"
 
-#include "harness/analysis/check/gather.h"
+#include "harness/analysis/check/lint.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/execution/run/protection/exposure.h"
 #include "harness/foundation/core/lists.h"
 
@@ -17,9 +18,9 @@ Restarts restarts_in(const Cluster& cluster, const Scenario& scenario,
     for (const FaultPlan& fault : planned.plans) {
       if (cluster.find_node(fault.node)->is_in_docker()) continue;
       const bool cuts_link = fault.traits.has_any({FaultTrait::link_cut, FaultTrait::quorum_lost});
-      for (const auto& [name, node] : plan.state.nodes)
+      for (const NodeFacts& node : plan.state.nodes)
         if (fences_itself(node) && (cuts_link || fault.node_fate == NodeFate::away))
-          add_once(restarts.nodes, name);
+          add_once(restarts.nodes, node.node);
       if (loses_memory(fault.node_fate)) add_once(restarts.nodes, fault.node);
       if (cluster.runs_drbd(fault.node) && (planned.step.at || planned.plans.size() > 1))
         restarts.peer_is_away = true;
@@ -34,12 +35,11 @@ Status check_restarts(const NodeSet& nodes, const Scenario& scenario, const Pref
   Restarts restarts = restarts_in(nodes.cluster(), scenario, plan);
   restarts.needs_certainty = is_unattended && !nodes.cluster().disposable;
   if (restarts.nodes.empty()) return {};
-  const LintFacts facts = gather_node_facts(nodes, stop);
-  for (const HostFacts& host : facts.hosts)
-    if (contains(restarts.nodes, host.node) && !host.answered)
+  const ClusterFacts facts = read_boot_facts(nodes, stop);
+  for (const NodeFacts& host : facts.nodes)
+    if (contains(restarts.nodes, host.node) && host.is_silent())
       return fail_at(Errc::unreachable, host.node,
-                     "guard restart: cannot ask about its next boot: {}",
-                     host.answered.error().what);
+                     "guard restart: cannot ask about its next boot: {}", host.whole.error().what);
   const Argv findings = findings_against(restarts, facts);
   if (findings.empty()) return {};
   return fail(Errc::refused,

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "harness/analysis/check/gather.h"
+#include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/execution/inject/executor.h"

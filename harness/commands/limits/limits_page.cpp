@@ -9,7 +9,9 @@
 #include "harness/commands/launch/scenario_check.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/run/suite_run.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/foundation/core/lists.h"
+#include "probes/prometheus.h"
 
 namespace ernstfall {
 namespace {
@@ -54,11 +56,24 @@ Argv options_for(const Cluster& cluster, const RunRequest& request) {
   return options;
 }
 
+MonitoringApi monitoring_api(const Cluster& cluster, const World& world,
+                             const std::stop_token& stop) {
+  const Nanos longest = cluster.scaled(std::chrono::seconds(5));
+  const Result<std::shared_ptr<HttpEngine>> http = world.http(RunClock());
+  const auto asking = [=](auto ask, const auto& server) {
+    return [=](const std::string& path) {
+      return http.and_then(
+          [&](const auto& engine) { return ask(*engine, server.value(), path, longest, stop); });
+    };
+  };
+  return {asking(ask_prometheus, cluster.prometheus), asking(ask_grafana, cluster.grafana)};
+}
+
 Result<LimitsSurvey> survey_limits(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                                    const RunRequest& request, const std::stop_token& stop) {
   ERNSTFALL_TRY(Memory memory, open_memory(request.runs));
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
-  LimitsSurvey survey{read_limits(*nodes, stop), {}};
+  LimitsSurvey survey{limits_from(read_resources(*nodes, stop)), {}};
   std::vector<PastSearch> past;
   // The cluster's own results come last, so that they replace the twin's.
   for (const bool of_twin : {true, false}) {
@@ -85,7 +100,7 @@ Result<LimitsReport> refresh_limits(const Cluster& cluster, const std::vector<Sc
   const std::filesystem::path runs = request.runs;
   ERNSTFALL_TRY(LimitsSurvey survey, survey_limits(cluster, scenarios, request, stop));
   LimitsReport report = std::move(survey.report);
-  add_monitoring(report, cluster, *request.world, stop);
+  add_monitoring(report, cluster, monitoring_api(cluster, *request.world, stop), stop);
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
   put_tightest_first(report.limits);
   ERNSTFALL_CHECK(write_report(runs, report.file_stem(), report, request.output.language));

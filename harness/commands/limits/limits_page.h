@@ -2,6 +2,7 @@
 #pragma once
 
 #include "harness/analysis/limits/measurements.h"
+#include "harness/analysis/limits/rule_sources.h"
 #include "harness/commands/run/one_run.h"
 
 namespace ernstfall {
@@ -24,5 +25,9 @@ Result<LimitsReport> refresh_limits(const Cluster& cluster, const std::vector<Sc
                                     const RunRequest& request, const std::stop_token& stop);
 Result<ExitCode> print_limits(const Cluster& cluster, const RunRequest& request,
                               const std::stop_token& stop);
+
+// Asks the servers that the cluster file names.
+MonitoringApi monitoring_api(const Cluster& cluster, const World& world,
+                             const std::stop_token& stop);
 
 }  // namespace ernstfall

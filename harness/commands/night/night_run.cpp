@@ -310,9 +310,9 @@ class NightInProgress {
   bool reaches_nobody() const {
     const auto nodes = NodeSet::open(cluster_, *settings_.world);
     if (!nodes) return false;
-    const ClusterState now = observe_cluster(**nodes, StateDepth::health,
+    const ClusterFacts now = observe_cluster(**nodes, StateDepth::health,
                                              Deadline::after(cluster_.scaled(kAskMax)), stop_);
-    return now.unreachable.size() == cluster_.nodes.size();
+    return now.unreachable().size() == cluster_.nodes.size();
   }
 
   std::nullopt_t not_begun(const Scenario& scenario, const Error& error) {

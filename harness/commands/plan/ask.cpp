@@ -6,9 +6,9 @@
 #include "harness/commands/plan/told.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/setup/twin_lab.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/execution/inject/executor.h"
 #include "harness/execution/path/forecast.h"
-#include "harness/execution/path/read_path.h"
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
@@ -125,8 +125,7 @@ Status ask_nodes(const PlanRequest& request, PlanSubject& subject, PlanReport& r
   const std::stop_token stop = stop_on_signals();
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
   fmt::print(stderr, "plan: reading the cluster\n");
-  const ClusterState replicas = observe_replicas(*nodes, drbd_nodes(cluster, {}), stop);
-  const Result<UserPath> path = read_path(*nodes, primary_in(replicas), stop);
+  const Result<UserPath> path = read_path(*nodes, ask_primary(*nodes, stop), stop);
   ERNSTFALL_TRY(const ToldByNodes told,
                 ask_for_variables(subject, *nodes, path.value_or(UserPath()), stop));
   ERNSTFALL_TRY(subject.variables, variables_of(subject.cluster, subject.set, told));

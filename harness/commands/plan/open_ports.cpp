@@ -2,7 +2,7 @@
 #include "harness/commands/plan/open_ports.h"
 
 #include "embedded/commands.h"
-#include "harness/execution/inject/ask_sections.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/foundation/core/threads.h"
 #include "probes/reach_engine.h"
 
@@ -45,7 +45,7 @@ Result<OpenPorts> open_ports(const NodeSet& nodes, const Node& node, std::uint16
   const Deadline deadline = Deadline::after(nodes.cluster().scaled(kListPortsMax));
   ERNSTFALL_TRY(
       const Argv lines,
-      ask_sections(nodes, node.name, embedded::plan_ports_sh, {}, deadline, stop).lines("ports"));
+      ask_node(nodes, node.name, embedded::plan_ports_sh, {}, deadline, stop).lines("ports"));
   OpenPorts candidates;
   for (const std::string& name : node.addresses()) {
     ERNSTFALL_TRY(const std::string address, resolve_to_literal(name));

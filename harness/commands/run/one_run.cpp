@@ -59,7 +59,7 @@ Result<Cluster> with_roles_now(const Cluster& cluster, const RunRequest& request
   // A run that has moved the service itself still owes the way back.
   if (!cluster.drbd || !find_unhealed_run(request.runs, cluster.name).empty()) return cluster;
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
-  const std::string primary = primary_in(observe_replicas(*nodes, drbd_nodes(cluster, {}), {}));
+  const std::string primary = ask_primary(*nodes, {});
   if (!named.empty() && !primary.empty() && named != primary)
     return fail(Errc::unreachable, "--primary {}, but the DRBD Primary is {}", named, primary);
   return with_primary(cluster, primary);

@@ -10,6 +10,7 @@
 #include "harness/analysis/suite/trial.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/launch/console_progress.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/guards/in_progress.h"
 #include "harness/execution/run/run_folder.h"
@@ -91,7 +92,7 @@ Result<Scenario> at_size_of(const Cluster& cluster, const Scenario& scenario,
                             const RunRequest& request, const std::stop_token& stop) {
   if (!scenario.threshold || !scenario.threshold->fit) return scenario;
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
-  const LimitsReport today = read_limits(*nodes, stop);
+  const LimitsReport today = limits_from(read_resources(*nodes, stop));
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
   for (const Text& gap : today.unread) fmt::print(stderr, "!  {}\n", gap.english());
   return fit_search(scenario, today);

@@ -3,11 +3,10 @@
 
 #include <filesystem>
 
-#include "harness/analysis/check/service_facts.h"
-#include "harness/analysis/init/k3d.h"
 #include "harness/commands/check/check_cluster.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/setup/new_file.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/execution/inject/power.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/units.h"
@@ -88,17 +87,17 @@ std::vector<std::string> find_clouds(const std::vector<SurveyedNode>& nodes,
       urls.size() > kMostUrlsAsked)
     return {};
   auto listens = std::ranges::find_if(nodes, [](const SurveyedNode& node) {
-    return node.listener({443, 80}) != nullptr;
+    return node.listener({443, 80}).has_value();
   });
   // Behind ServiceLB no process listens.
-  if (listens == nodes.end()) listens = std::ranges::find_if(nodes, &SurveyedNode::control);
+  if (listens == nodes.end()) listens = std::ranges::find_if(nodes, &SurveyedNode::is_control);
   std::erase_if(urls, [&](const std::string& url) {
     ServiceConfig service;
     service.url = url;
     service.ca_file = choice.ca_file;
     if (listens != nodes.end() && !resolve_to_literal(host_of_url(url)))
       service.resolve_address = listens->ssh.host;
-    const ServiceFacts facts = ask_service(service, kAskPageMax, stop_on_signals());
+    const ServiceFacts facts = read_service(service, kAskPageMax, real_world(), stop_on_signals());
     return !facts.health || !facts.unhealthy.empty();
   });
   return urls;
@@ -122,7 +121,8 @@ void try_service(Draft& draft) {
   if (!draft.cluster.has_web_service()) return;
   ServiceConfig asked = *draft.cluster.service;
   if (draft.url_is_assumed) asked.user.clear();
-  const ServiceFacts facts = ask_service(asked, draft.cluster.scaled(kAskPageMax), {});
+  const ServiceFacts facts =
+      read_service(asked, draft.cluster.scaled(kAskPageMax), real_world(), {});
   propose_timeout(facts, draft);
   if (facts.maintenance) return;
   if (facts.page && *facts.page == 200) {
@@ -152,10 +152,10 @@ Result<ExitCode> init_cluster(InitRequest arguments) {
   ERNSTFALL_TRY(const std::vector<SshAccess> targets,
                 is_k3d ? k3d_nodes(k3d, arguments.k3d) : typed_nodes(arguments));
   ERNSTFALL_TRY(const std::vector<SurveyedNode> nodes,
-                survey_nodes(targets, stop_on_signals(), choice.time_scale));
+                read_survey(targets, choice.time_scale, stop_on_signals()).map(surveyed_nodes));
   for (const SurveyedNode& node : nodes)
-    for (const std::string& unknown : node.unknown)
-      fmt::print(stderr, "ernstfall: {}: not known: {}\n", node.name, unknown);
+    for (const std::string& unknown : node.unknown())
+      fmt::print(stderr, "ernstfall: {}: not known: {}\n", node.node, unknown);
   choice.resolve = [](const std::string& host) { return resolve_to_literal(host).value_or(""); };
   if (!is_k3d) choice.clouds = find_clouds(nodes, choice);
   ERNSTFALL_TRY(Draft draft, is_k3d ? draft_k3d(nodes, k3d, arguments.k3d, choice)

@@ -6,13 +6,11 @@
 #include <algorithm>
 #include <cmath>
 
-#include "embedded/commands.h"
-#include "harness/analysis/check/gather.h"
 #include "harness/analysis/run/recovery/settings.h"
 #include "harness/analysis/twin/twin.h"
 #include "harness/commands/launch/cluster_option.h"
 #include "harness/commands/launch/signals.h"
-#include "harness/execution/inject/ask_sections.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/execution/inject/executor.h"
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/execution/run/timing/recovery_settings.h"
@@ -20,6 +18,7 @@
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/process/process.h"
 #include "harness/foundation/remote/trace.h"
+#include "harness/input/kubernetes/objects.h"
 #include "lab/lab.h"
 #include "lab/programs.h"
 #include "lab/store.h"
@@ -28,7 +27,7 @@ namespace ernstfall {
 namespace {
 
 // None: there is no Kubernetes to copy, or this machine cannot get its programs.
-std::optional<LabK3s> kubernetes_timeouts(const NodeSet& nodes, const LintFacts& facts,
+std::optional<LabK3s> kubernetes_timeouts(const NodeSet& nodes, const ClusterFacts& facts,
                                           const std::map<std::string, std::string>& versions,
                                           const std::stop_token& stop) {
   if (!nodes.cluster().serves_from_pods() || !can_get_kubernetes()) return std::nullopt;
@@ -41,9 +40,10 @@ std::optional<LabK3s> kubernetes_timeouts(const NodeSet& nodes, const LintFacts&
   LabK3s timeouts;
   timeouts.node_grace = from_ms(node_grace(settings, versions).value);
   timeouts.pod_toleration = from_ms(pod_toleration(settings).value);
-  if (const K8sFacts* api = facts.k8s_that_answers(); api != nullptr && api->pods)
-    for (const K8sPod& pod : *api->pods)
-      if (pod.serves && pod.stays_s) timeouts.pod_toleration = from_ms(*pod.stays_s * 1000);
+  if (const K8sFacts* api = facts.k8s_that_answers())
+    for (const Json& pod : api->items("pods"))
+      if (const auto stays_s = stays_for(pod); stays_s && serves_users(facts.cluster, pod))
+        timeouts.pod_toleration = from_ms(*stays_s * 1000);
   return timeouts;
 }
 
@@ -87,18 +87,15 @@ Status print_twin(const std::filesystem::path& cluster_file) {
   for (Node& node : cluster.nodes) node.power = {};  // power controls are not needed
   const std::stop_token stop = stop_on_signals();
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
-  const Deadline deadline = Deadline::after(cluster.scaled(std::chrono::seconds(20)));
-  const LintFacts facts = gather_facts(*nodes, deadline, stop);
+  const ClusterFacts facts = read_facts(*nodes, {}, stop);
   ERNSTFALL_TRY(const auto versions, ask_versions(*nodes, stop));
   const Result<UserPath> path = facts.path();
   if (!path && path.error().code != Errc::unsupported) return tl::unexpected(path.error());
   ERNSTFALL_TRY(Topology lab, twin_of(cluster, facts.drbd, versions, programs_in_environment(),
                                       kubernetes_timeouts(*nodes, facts, versions, stop),
                                       path.value_or(UserPath())));
-  for (std::size_t i = 0; i < cluster.nodes.size(); ++i)
-    copy_hardening(ask_sections(*nodes, cluster.nodes[i].name, embedded::setup_hardening_sh, {},
-                                Deadline::after(cluster.scaled(std::chrono::seconds(20))), stop),
-                   i, lab);
+  const ClusterFacts hardening = read_hardening(*nodes, stop);
+  for (std::size_t i = 0; i < cluster.nodes.size(); ++i) copy_hardening(hardening.nodes[i], i, lab);
   fmt::print("{}", topology_text(lab));
   return {};
 }

@@ -1,2 +1,1 @@
-ernstfall_module(path ernstfall_lang ernstfall_history ernstfall_cluster ernstfall_kubernetes ernstfall_inject ernstfall_probes)
-ernstfall_embed(path api_lists.sh folders.sh)
+ernstfall_module(path ernstfall_lang ernstfall_history ernstfall_cluster ernstfall_kubernetes)

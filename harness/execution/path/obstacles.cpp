@@ -72,8 +72,7 @@ class ObstacleSearch {
         together_(together),
         present_node_(json_text_at(pod.pod, {"spec", "nodeName"})) {
     for (const Json& other : api.items("pods"))
-      if (json_text_at(other, {"spec", "nodeName"}) == object_name(node) &&
-          !starts_with_any(json_text_at(other, {"status", "phase"}), {"Succeeded", "Failed"}))
+      if (json_text_at(other, {"spec", "nodeName"}) == object_name(node) && !has_ended(other))
         residents_.push_back(&other);
   }
 
@@ -125,7 +124,7 @@ class ObstacleSearch {
   }
 
   void check_node() {
-    if (kubernetes_condition(node_, "Ready") != "True") return add(Msg::obstacle_not_ready);
+    if (!is_ready(node_)) return add(Msg::obstacle_not_ready);
     if (json_at(node_, {"spec", "unschedulable"}) == true) add(Msg::obstacle_cordoned);
     for (const Json& taint : json_at(node_, {"spec", "taints"}))
       if (const std::string key = text_of(taint, "key");
@@ -204,7 +203,7 @@ class ObstacleSearch {
   void check_settings() {
     for (const std::string& name : objects_used(pod_, "configMap", false))
       require("ConfigMap", "config-maps", namespace_, name);
-    const auto secrets = api_.answers().lines("secret-names");
+    const auto secrets = api_.lines("secret-names");
     if (!secrets || !was_listed("service-accounts", namespace_)) return;
     for (const std::string& name : objects_used(pod_, "secret", false))
       if (!contains(*secrets, "secret/" + name)) add({Msg::obstacle_missing, {"Secret", name}});

@@ -6,6 +6,7 @@
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/stored.h"
+#include "harness/input/cluster/roles.h"
 
 namespace ernstfall {
 namespace {
@@ -31,25 +32,18 @@ constexpr std::array<HopKindEntry, 13> kHopKinds{{
     {HopKind::drbd, "drbd", Msg::hop_drbd},
 }};
 
-Argv nodes_in_role(const Cluster& cluster, std::string_view role) {
-  Argv names;
-  for (const Node& node : cluster.nodes)
-    if (node.has_role(role)) names.push_back(node.name);
-  return names;
-}
-
 void add_service_hops(UserPath& path, const Cluster& cluster, const ServiceConfig& service) {
   if (!service.has_client()) {
     if (const std::string host = host_of_url(service.url); !is_ip_address(host))
       path.add({HopKind::name, host});
-    if (const Argv entries = nodes_in_role(cluster, "ingress"); !entries.empty())
+    if (const Argv entries = nodes_with_role(cluster, "ingress"); !entries.empty())
       path.add({HopKind::entry, join(entries, ", "), entries});
     enter_at(path, cluster, service.resolve_address);
   }
   if (service.pods || (service.units.empty() && !service.containers)) return;
   Hop unit{service.containers ? HopKind::container : HopKind::unit,
            join(service.containers ? service.containers->names : service.units, ", "),
-           nodes_in_role(cluster, "service")};
+           nodes_with_role(cluster, "service")};
   unit.on_volume = !path.primary.empty() &&
                    (unit.nodes.empty() || std::ranges::any_of(cluster.nodes, [](const Node& node) {
                       return node.has_copy() && node.has_role("service");
@@ -91,9 +85,7 @@ std::string UserPath::in_api(const std::string& node) const {
 UserPath path_of(const Cluster& cluster, const std::string& primary) {
   UserPath path;
   path.primary = primary;
-  for (const Node& node : cluster.nodes)
-    if (cluster.drbd && path.primary.empty() && node.has_role("drbd-primary"))
-      path.primary = node.name;
+  if (cluster.drbd && primary.empty()) path.primary = node_with_role(cluster, "drbd-primary");
   for (const Node& node : cluster.nodes)
     if (cluster.drbd && node.has_copy() && node.name != path.primary)
       path.standbys.push_back(node.name);

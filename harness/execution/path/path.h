@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "harness/foundation/core/answers.h"
 #include "harness/foundation/core/json_fwd.h"
+#include "harness/foundation/core/node_facts.h"
 #include "harness/foundation/lang/text.h"
 #include "harness/input/cluster/cluster.h"
 #include "harness/input/cluster/step.h"
@@ -101,7 +101,8 @@ struct UserPath {
   std::vector<Text> unrecognised;       // parts of the path whose nodes are not known
   std::map<std::string, Argv> only_on;  // by node: what runs nowhere else, apart from the hops
   std::vector<StepCommand> failover;
-  std::shared_ptr<const Answers> lists;  // of the API; they hold ConfigMaps, so are never recorded
+  std::shared_ptr<const NodeFacts>
+      lists;  // of the API; they hold ConfigMaps, so are never recorded
 
   const Hop* find(HopKind kind) const;
   void add(Hop hop);  // in its place in the order

@@ -76,12 +76,8 @@ class PodPath {
     std::vector<Obstacle> everywhere = {};
   };
 
-  std::string own_name_of(const std::string& in_api) const {
-    return own_node_name(cluster_, in_api,
-                         json_at(api_.item("nodes", "", in_api), {"status", "addresses"}));
-  }
   std::string node_of(const OwnedPod& one) const {
-    return own_name_of(json_text_at(one.pod, {"spec", "nodeName"}));
+    return node_called(cluster_, api_, json_text_at(one.pod, {"spec", "nodeName"}));
   }
 
   bool is_in_cluster_file(const OwnedPod& one) const {
@@ -131,20 +127,19 @@ class PodPath {
   void read_nodes() {
     bool is_recent = false;
     for (const Json& node : api_.items("nodes")) {
-      path_.kubernetes[own_name_of(object_name(node))] = {
+      path_.kubernetes[own_node_name(cluster_, node)] = {
           .in_api = object_name(node),
           .is_cordoned = json_at(node, {"spec", "unschedulable"}) == true,
           .memory_bytes = kubernetes_quantity(json_at(node, {"status", "allocatable", "memory"})),
           .labels = label_selector(json_at(node, {"metadata", "labels"})),
           .has_etcd =
               json_at(node, {"metadata", "labels"}).contains("node-role.kubernetes.io/etcd")};
-      is_recent =
-          is_recent || json_text_at(node, {"status", "nodeInfo", "kubeletVersion"}) >= "v1.32";
+      is_recent = is_recent || kubelet_version(node) >= "v1.32";
     }
-    const Nanos grace = parse_duration(trim(api_.answers().text("node-grace").value_or("")))
+    const Nanos grace = parse_duration(api_.word("node-grace").value_or(""))
                             .value_or(std::chrono::seconds(is_recent ? 50 : 40));
     path_.node_grace_ms = duration_value(grace).ms;
-    parse_number(trim(api_.answers().text("kubectl-ms").value_or("")), path_.kubectl_ms);
+    parse_number(api_.word("kubectl-ms").value_or(""), path_.kubectl_ms);
     for (const OwnedPod& one : pods_)
       if (opens_web_port(one.pod) && path_.kubernetes.contains(node_of(one)))
         path_.kubernetes[node_of(one)].takes_users = true;
@@ -309,17 +304,14 @@ class PodPath {
 Result<UserPath> path_through_pods(const Cluster& cluster, const ApiLists& api,
                                    const std::string& primary) {
   for (const char* section :
-       {"nodes", "pods", "services", "ingresses", "deployments", "claims", "persistent-volumes"}) {
-    ERNSTFALL_CHECK(api.answers().text(section));
-    if (!api.items(section).is_array())
-      return fail(Errc::protocol, "the API's list of {} cannot be read", section);
-  }
+       {"nodes", "pods", "services", "ingresses", "deployments", "claims", "persistent-volumes"})
+    ERNSTFALL_CHECK(api.check_list(section));
   UserPath path = PodPath(cluster, api).follow(primary);
-  path.lists = std::make_shared<Answers>(api.answers());
+  path.lists = std::make_shared<NodeFacts>(api);
   for (const char* section :
        {"statefulsets", "config-maps", "secret-names", "namespaces", "quotas", "service-accounts",
         "priority-classes", "validating-webhooks", "mutating-webhooks"})
-    if (!api.answers().text(section)) path.unread.emplace_back(section);
+    if (!api.text(section)) path.unread.emplace_back(section);
   return path;
 }
 

@@ -107,7 +107,7 @@ class DiskComparison {
   const PlannedStep& planned_;
   const bool every_block_;
   const std::string standby_;
-  const std::string primary_ = primary_in(run_.plan.state);
+  const std::string primary_ = run_.plan.state.primary();
   ResyncProgress progress_;
   const std::int64_t began_unix_s_ = unix_now_s();
 };

@@ -44,9 +44,9 @@ bool may_change(std::optional<LedgerStep> step) {
 // The rehearsal's own step, or one like it on a standby that has the data.
 Result<FaultStep> step_for_copy(const RunContext& run, const FaultStep& before) {
   if (rehearses(before)) return before;
-  for (const auto& [name, node] : run.plan.state.nodes)
-    if (node.drbd && node.drbd->role == "Secondary" && node.drbd->up_to_date())
-      return FaultStep{faults_with({FaultTrait::rehearsal}).front(), name, {}, kCopyMax};
+  for (const DrbdFacts& one : run.plan.state.drbd)
+    if (one.state->role == "Secondary" && one.state->up_to_date())
+      return FaultStep{faults_with({FaultTrait::rehearsal}).front(), one.node, {}, kCopyMax};
   return fail_with(Errc::unsupported, Msg::cut_no_standby);
 }
 
@@ -206,7 +206,7 @@ Result<nlohmann::json> Rehearsal::cut_power(const std::stop_token& stop) {
   if (has_errors || !takes_uploads)
     ERNSTFALL_CHECK(on_copy(embedded::cut_sh, {"needs_no_other_machine"}));
   // Under protocol A the snapshot also holds what a cut would have caught on its way.
-  if (bad.empty() && run_.plan.state.nodes.at(primary_).drbd_options.has("protocol", "A"))
+  if (bad.empty() && all_drbd_options(*run_.plan.state.find(primary_)).has("protocol", "A"))
     return fail_with(Errc::unsupported, Msg::cut_protocol_a);
   run_.progress.note(fmt::format(
       "{} of {} acknowledged uploads are missing or unusable on the copy", bad.size(), count));

@@ -224,7 +224,7 @@ Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::
   if (!endangers_copies(planned)) return {};
   std::set<std::string> asked = drbd_nodes(run.cluster, state_to_json(run.plan.state));
   for (const FaultPlan& plan : planned.plans) asked.insert(plan.node);
-  const ClusterState seen = observe_replicas(run.nodes, asked, stop);
+  const ClusterFacts seen = observe_replicas(run.nodes, asked, stop);
   // An interrupted query has seen only some of the nodes.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while the replicas were asked");
   return check_last_copy(planned, seen, run.cluster);

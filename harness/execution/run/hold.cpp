@@ -104,7 +104,7 @@ void wait_for_own_recovery(RunContext& run, const FaultPlan& plan, Deadline unti
 
 bool may_take_over(RunContext& run, const std::stop_token& stop) {
   const Status allowed =
-      check_failover(run.nodes, run.plan.operator_steps, {primary_in(run.plan.state)}, stop);
+      check_failover(run.nodes, run.plan.operator_steps, {run.plan.state.primary()}, stop);
   if (!allowed && !stop.stop_requested())
     run.abort(Text(Msg::end_no_takeover, {inner(message_of(allowed.error()))}));
   return allowed.has_value();

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "harness/execution/path/read_path.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/execution/run/guards/bad_moment.h"
 #include "harness/execution/run/guards/found_state.h"
 #include "harness/execution/run/guards/guards.h"
@@ -14,7 +14,6 @@
 #include "harness/execution/run/recovery/runbook_steps.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/execution/run/series.h"
-#include "harness/execution/run/state/state_script.h"
 #include "harness/execution/run/state/targets.h"
 #include "harness/execution/run/timing/recovery_settings.h"
 #include "harness/execution/run/timing/timeouts.h"
@@ -42,45 +41,37 @@ Status check_free_space(const std::filesystem::path& runs_root) {
 
 // While starting, Kubernetes changes kernel settings, rules and mounts, which would later look like
 // a fault's changes. Empty: none is starting.
-std::string starting_kubernetes(const NodeState& node) {
-  const auto units = node.sections.find("units");
-  if (units == node.sections.end()) return {};
-  for (const std::string& line : split(units->second, '\n'))
+std::string starting_kubernetes(const NodeFacts& node) {
+  for (const std::string& line : node.known_lines("units"))
     if (line.ends_with(kStartingUnit) && starts_with_any(line, {"k3s", "rke2", "k0s", "kubelet"}))
       return line.substr(0, line.find(' '));
   return {};
 }
 
 // Empty: it answers, if only that this key may not ask.
-std::string silent_api(const NodeState& node) {
-  const auto said = node.sections.find("kubernetes");
-  if (said == node.sections.end() || !said->second.starts_with(kSilentApi) ||
-      said->second.find("orbidden") != std::string::npos)
-    return {};
-  return std::string(trim(said->second.substr(kSilentApi.size())));
+std::string silent_api(const NodeFacts& node) {
+  const std::string said = node.word("kubernetes").value_or("");
+  if (!said.starts_with(kSilentApi) || said.find("orbidden") != std::string::npos) return {};
+  return std::string(trim(said.substr(kSilentApi.size())));
 }
 
-Status check_health(const ClusterState& state, const Cluster& cluster) {
-  for (const auto& [name, node] : state.nodes)
-    if (!node.lock_owner.empty())
-      return tl::unexpected(run_from_elsewhere(cluster.name, node.lock_owner));
+Status check_health(const ClusterFacts& state, const Cluster& cluster) {
+  for (const NodeFacts& node : state.nodes)
+    if (const std::string owner = node.word("lock").value_or(""); !owner.empty())
+      return tl::unexpected(run_from_elsewhere(cluster.name, owner));
   std::string trouble;
   const std::string by_heal =
       " (ernstfall heal --cluster " + shell_quote_word(cluster.source.string()) + ")";
-  for (const auto& [node, why] : state.unreachable) trouble += "\n  " + node + ": " + why;
-  for (const auto& [name, node] : state.nodes)
-    if (const auto marks = node.sections.find("marks");
-        marks != node.sections.end() && !marks->second.empty())
-      trouble +=
-          "\n  " + name + ": left by an earlier run: " + std::string(trim(marks->second)) + by_heal;
-  for (const auto& [name, node] : state.nodes)
-    if (!node.canaries.empty())
-      trouble += "\n  " + name + ": left by an earlier run: " + node.canaries + by_heal;
-  for (const auto& [name, node] : state.nodes)
+  for (const auto& [node, why] : state.unreachable()) trouble += "\n  " + node + ": " + why;
+  for (const char* section : {"marks", "canaries"})
+    for (const NodeFacts& node : state.nodes)
+      if (const std::string left = node.word(section).value_or(""); !left.empty())
+        trouble += "\n  " + node.node + ": left by an earlier run: " + left + by_heal;
+  for (const NodeFacts& node : state.nodes)
     if (const std::string unit = starting_kubernetes(node); !unit.empty())
-      trouble += "\n  " + name + ": Kubernetes is still starting (" + unit + ")";
+      trouble += "\n  " + node.node + ": Kubernetes is still starting (" + unit + ")";
     else if (const std::string how = silent_api(node); !how.empty())
-      trouble += fmt::format("\n  {}: the Kubernetes API does not answer{}", name,
+      trouble += fmt::format("\n  {}: the Kubernetes API does not answer{}", node.node,
                              how.starts_with(':') ? how : " " + how + kIfOnlySlow);
   if (trouble.empty())
     if (const std::string why = redundancy_trouble(state, cluster); !why.empty())
@@ -102,10 +93,10 @@ std::string unfit_standbys(const NodeSet& nodes, const Scenario& scenario,
 }
 
 // What aims at "the Primary" must not hit the node that was the Primary when the cluster file was written.
-Status check_primary(const ClusterState& state, const Scenario& scenario, const Cluster& cluster) {
+Status check_primary(const ClusterFacts& state, const Scenario& scenario, const Cluster& cluster) {
   if (scenario.primary.empty()) return {};
-  for (const auto& [name, node] : state.nodes)
-    if (node.drbd && node.drbd->role == "Primary" && name != scenario.primary)
+  for (const std::string& name : state.primaries())
+    if (name != scenario.primary)
       return fail_at(Errc::unreachable, cluster.source.string(),
                      "the DRBD Primary is {} now, not {}: with these roles, {} would hit the wrong "
                      "node. `ernstfall check` prints how to move back",
@@ -289,7 +280,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   result.versions = versions_of(result.state);
   result.settings = read_settings(nodes, scenario, result.kubernetes_nodes(),
                                   Deadline::after(cluster.scaled(std::chrono::seconds(20))), stop);
-  if (auto path = read_path(nodes, primary_in(result.state), stop))
+  if (auto path = read_path(nodes, result.state.primary(), stop))
     result.path = std::move(*path);
   else
     result.path.unread = {to_string(path.error())};
@@ -318,15 +309,15 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   return result;
 }
 
-std::vector<CrashCost> crash_costs(const ClusterState& state, const Cluster& cluster) {
+std::vector<CrashCost> crash_costs(const ClusterFacts& state) {
   std::vector<CrashCost> costs;
-  for (const auto& [name, node] : state.nodes) {
-    DrbdResources resources = node.other_resources;
-    if (node.drbd) resources[cluster.drbd->resource] = *node.drbd;
-    for (const auto& [resource, seen] : resources)
-      if (seen.role == "Primary")
-        costs.push_back({name, resource, crash_resync(resource, seen, node.drbd_options)});
-  }
+  for (const DrbdFacts* one : state.resources())
+    if (one->is_primary())
+      costs.push_back(
+          {one->node, one->resource,
+           crash_resync(one->resource, *one->state, all_drbd_options(*state.find(one->node)))});
+  std::ranges::sort(costs, {},
+                    [](const CrashCost& cost) { return std::tie(cost.node, cost.resource); });
   return costs;
 }
 

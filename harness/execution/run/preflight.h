@@ -64,7 +64,7 @@ struct PreflightResult {
   Survival survival;
   UserPath path;                                // without hops if it could not be read
   std::vector<std::string> canaries;            // in words: where each block canary will write
-  ClusterState state;                           // before anything was touched
+  ClusterFacts state;                           // before anything was touched
   std::map<std::string, std::string> versions;  // "kernel@prod", "drbd@prod", "k3s@prod" ...
   std::map<std::string, std::string> settings;  // see recovery_settings.h
 
@@ -91,7 +91,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
                                   const std::stop_token& stop);
 
 // What a crash of each Primary in `state` would have to resync.
-std::vector<CrashCost> crash_costs(const ClusterState& state, const Cluster& cluster);
+std::vector<CrashCost> crash_costs(const ClusterFacts& state);
 
 // What a run would do, command by command, for --dry-run.
 std::string describe_plan(const PreflightResult& result, const Scenario& scenario, Nanos dead_man);

@@ -71,7 +71,7 @@ Price price_with_failover(Scenario scenario, const Cluster& cluster, const Prefl
   if (is_rehearsal(scenario) && !is_upgrade_trial(scenario) && cluster.serves_from_pods() &&
       cluster.guards.test_pod)
     notes.emplace_back("the standby gets a test pod, which starts nothing but may pull an image");
-  Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), earlier);
+  Price price = price_of(scenario, cluster, crash_costs(plan.state), earlier);
   if (price.is_rehearsal && std::ranges::all_of(plan.faults, &PlannedStep::keeps_replicating))
     price.one_copy_max = Nanos();
   price.side_effects.insert(price.side_effects.end(), notes.begin(), notes.end());

@@ -48,13 +48,12 @@ constexpr Nanos kResetMargin = std::chrono::seconds(5);
 constexpr Nanos kOffVolumeMax = std::chrono::seconds(10);
 constexpr Nanos kReturnsByItselfMax = std::chrono::minutes(2);  // scaled
 
-bool runs_unit(const ClusterState& state, const std::string& node, const std::string& unit) {
-  const auto found = state.nodes.find(node);
-  if (found == state.nodes.end() || !found->second.sections.contains("units")) return false;
-  return contains(split(found->second.sections.at("units"), '\n'), unit + " running");
+bool runs_unit(const ClusterFacts& state, const std::string& node, const std::string& unit) {
+  const NodeFacts* found = state.find(node);
+  return found != nullptr && contains(found->known_lines("units"), unit + " running");
 }
 
-void add_daemons(std::vector<FaultStep>& steps, const FaultStep& on_node, const ClusterState& state,
+void add_daemons(std::vector<FaultStep>& steps, const FaultStep& on_node, const ClusterFacts& state,
                  const Cluster& cluster) {
   for (const char* daemon : kDaemons) {
     const std::string unit = std::string(daemon) + ".service";
@@ -65,7 +64,7 @@ void add_daemons(std::vector<FaultStep>& steps, const FaultStep& on_node, const 
     const auto has_it_too = [&](const Node& node) {
       return !node.has_copy() || (!node.is_protected && runs_unit(state, node.name, unit));
     };
-    if (step.on == primary_in(state) && std::ranges::all_of(cluster.nodes, has_it_too))
+    if (step.on == state.primary() && std::ranges::all_of(cluster.nodes, has_it_too))
       step.on = "drbd-primary";
   }
 }
@@ -199,19 +198,19 @@ class Series {
   RunContext& run_;
   std::stop_source& end_;
   const std::stop_token stop_ = end_.get_token();
-  const std::string home_ = primary_in(run_.plan.state);
+  const std::string home_ = run_.plan.state.primary();
   std::vector<SweepTry> tried_;
 };
 
 }  // namespace
 }  // namespace series
 
-std::vector<FaultStep> single_steps(const FaultStep& step, const ClusterState& state,
+std::vector<FaultStep> single_steps(const FaultStep& step, const ClusterFacts& state,
                                     const Cluster& cluster) {
   const auto selector = parse_selector(step.on, cluster);
   if (step.for_each == ForEach::none || !selector) return {step};
   std::vector<std::string> nodes = selector->candidates;
-  const std::string primary = primary_in(state);
+  const std::string primary = state.primary();
   std::stable_partition(nodes.begin(), nodes.end(),
                         [&](const std::string& node) { return node != primary; });
   std::vector<FaultStep> steps;

@@ -12,7 +12,7 @@
 namespace ernstfall {
 
 // The single steps of a `for_each`, those on the Primary last; any other step as it is. Pure.
-std::vector<FaultStep> single_steps(const FaultStep& step, const ClusterState& state,
+std::vector<FaultStep> single_steps(const FaultStep& step, const ClusterFacts& state,
                                     const Cluster& cluster);
 
 }  // namespace ernstfall

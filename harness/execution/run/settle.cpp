@@ -178,8 +178,7 @@ bool plan_failback(RunContext& run) {
 }
 
 bool has_moved(const RunContext& run) {
-  return primary_in(observe_replicas(run.nodes, drbd_nodes(run.cluster, {}), {})) !=
-         primary_in(run.plan.state);
+  return ask_primary(run.nodes, {}) != run.plan.state.primary();
 }
 
 // Not stoppable: a cluster left on its standby node is not where it started.

@@ -37,6 +37,7 @@ struct DrbdVolume {
   std::optional<bool> quorum;  // nullopt: this version does not say
   std::optional<bool> client;
   std::optional<std::int64_t> size_kib = {};  // only with --statistics
+  std::string device = {};                    // "drbd0"
 };
 struct DrbdPeerVolume {
   std::string replication;  // "Established", "SyncSource", "Off" ...

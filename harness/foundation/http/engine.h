@@ -67,6 +67,7 @@ struct HttpResponse {
   bool our_fault = false;
   // The other side's certificate is none that the request trusts; nothing was sent.
   bool untrusted = false;
+  bool certificate_expired = false;     // and that is why
   bool unresolved = false;              // this machine finds no address for the name
   std::int64_t certificate_ends_s = 0;  // since 1970; 0: not wanted, or there is none
   std::string body;

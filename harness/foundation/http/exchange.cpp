@@ -1,6 +1,7 @@
 // exchange: libcurl's options for a probe: one connection, one try, nothing hidden.
 #include "harness/foundation/http/exchange.h"
 
+#include <openssl/x509_vfy.h>
 #include <strings.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -49,6 +50,12 @@ std::int64_t certificate_end(CURL* easy) {
     if (std::string_view(line->data).starts_with(kEnd))
       return std::max<std::int64_t>(curl_getdate(line->data + kEnd.size(), nullptr), 0);
   return 0;
+}
+
+bool has_expired(CURL* easy) {
+  long result = 0;
+  (void)curl_easy_getinfo(easy, CURLINFO_SSL_VERIFYRESULT, &result);
+  return result == X509_V_ERR_CERT_HAS_EXPIRED;
 }
 
 }  // namespace
@@ -268,6 +275,7 @@ void HttpExchange::complete(CURLcode code, TimeNs now) {
     response_.untrusted = code == CURLE_PEER_FAILED_VERIFICATION ||
                           code == CURLE_SSL_PINNEDPUBKEYNOTMATCH ||
                           code == CURLE_SSL_CACERT_BADFILE;
+    response_.certificate_expired = response_.untrusted && has_expired(easy_.get());
     response_.unresolved = code == CURLE_COULDNT_RESOLVE_HOST;
     // libcurl does not quote secrets; a URL that holds one would be.
     response_.error = mask_secret(error_text(code), request_.password);

@@ -22,6 +22,8 @@ MESSAGE(now_on_this_machine, "on this machine", "auf diesem Rechner")
 
 // Reasons: what is known of the nodes.
 MESSAGE(now_try_upload, "Try an upload first. If it works, change nothing.", "Versuchen Sie zuerst einen Upload. Gelingt er, ändern Sie nichts.")
+MESSAGE(now_maintenance, "The service says that it is in maintenance. Do not restart it: an upgrade may be under way. End the maintenance when that work is done.", "Der Dienst meldet, dass er gewartet wird. Starten Sie ihn nicht neu: Vielleicht läuft ein Upgrade. Beenden Sie die Wartung, wenn diese Arbeit getan ist.")
+MESSAGE(now_expired, "The service's certificate has expired, so clients refuse it. Renew it; a restart or a failover does not help.", "Das Zertifikat des Dienstes ist abgelaufen, deshalb lehnen Clients ihn ab. Erneuern Sie es; ein Neustart oder ein Failover hilft nicht.")
 MESSAGE(now_changing, "{0} still counts {1} as connected, and is about to notice a change. Run `check` again in a few seconds.", "{0} hält {1} noch für verbunden und bemerkt gleich eine Änderung. Rufen Sie `check` in einigen Sekunden erneut auf.")
 MESSAGE(now_is_off, "{0} is switched off.", "{0} ist ausgeschaltet.")
 MESSAGE(now_is_silent, "{0} does not answer.", "{0} antwortet nicht.")

@@ -5,6 +5,13 @@
 
 namespace ernstfall {
 
+Argv nodes_with_role(const Cluster& cluster, std::string_view role) {
+  Argv names;
+  for (const Node& node : cluster.nodes)
+    if (node.has_role(role)) names.push_back(node.name);
+  return names;
+}
+
 std::string node_with_role(const Cluster& cluster, std::string_view role) {
   for (const Node& node : cluster.nodes)
     if (node.has_role(role)) return node.name;

@@ -5,6 +5,7 @@
 
 namespace ernstfall {
 
+Argv nodes_with_role(const Cluster& cluster, std::string_view role);
 // The first node that has this role; empty if none has.
 std::string node_with_role(const Cluster& cluster, std::string_view role);
 std::string preferred_primary(const Cluster& cluster);

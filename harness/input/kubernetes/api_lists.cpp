@@ -21,9 +21,15 @@ bool only_watches_host(const nlohmann::json& pod_spec, const nlohmann::json& vol
 
 }  // namespace
 
+Status ApiLists::check_list(const std::string& section) const {
+  ERNSTFALL_CHECK(text(section));
+  if (items(section).is_array()) return {};
+  return fail(Errc::protocol, "the API's list of {} cannot be read", section);
+}
+
 const nlohmann::json& ApiLists::items(const std::string& section) const {
   if (!parsed_.contains(section))
-    parsed_[section] = nlohmann::json::parse(answers_.text(section).value_or(""), nullptr, false);
+    parsed_[section] = nlohmann::json::parse(text(section).value_or(""), nullptr, false);
   return json_at(parsed_.at(section), {"items"});
 }
 
@@ -68,6 +74,10 @@ std::string object_name(const nlohmann::json& object) {
 
 std::string object_namespace(const nlohmann::json& object) {
   return json_text_at(object, {"metadata", "namespace"});
+}
+
+std::string qualified_name(const nlohmann::json& object) {
+  return object_namespace(object) + "/" + object_name(object);
 }
 
 std::string label_selector(const nlohmann::json& labels) {

@@ -3,8 +3,8 @@
 
 #include <map>
 
-#include "harness/foundation/core/answers.h"
 #include "harness/foundation/core/json.h"
+#include "harness/foundation/core/node_facts.h"
 
 namespace ernstfall {
 
@@ -14,11 +14,12 @@ struct PodStorage {
   std::vector<std::string> required = {};     // the folders that the kubelet would not create
 };
 
-class ApiLists {
+class ApiLists : public NodeFacts {
  public:
-  explicit ApiLists(const Answers& answers) : answers_(answers) {}
+  ApiLists() = default;
+  explicit ApiLists(NodeFacts said) : NodeFacts(std::move(said)) {}
 
-  const Answers& answers() const { return answers_; }
+  Status check_list(const std::string& section) const;  // else why it is not known
   // Both are null if there is none.
   const nlohmann::json& items(const std::string& section) const;
   const nlohmann::json& item(const std::string& section, const std::string& name_space,
@@ -30,12 +31,12 @@ class ApiLists {
                    PodStorage& storage) const;
 
  private:
-  const Answers& answers_;
   mutable std::map<std::string, nlohmann::json> parsed_;
 };
 
 std::string object_name(const nlohmann::json& object);
 std::string object_namespace(const nlohmann::json& object);
+std::string qualified_name(const nlohmann::json& object);  // "default/cloud"
 std::string label_selector(const nlohmann::json& labels);  // "app=cloud,tier=web"
 
 }  // namespace ernstfall

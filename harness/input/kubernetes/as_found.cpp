@@ -136,8 +136,7 @@ FoundObjects found_objects(const ApiLists& api, const Cluster& cluster,
       return static_cast<int>(json_integer_at(one, {"spec", "replicas"}).value_or(1));
     });
   as_found::add_kind(api, "node", found, [&](const Json& one) {
-    const bool is_primary =
-        own_node_name(cluster, object_name(one), json_at(one, {"status", "addresses"})) == primary;
+    const bool is_primary = own_node_name(cluster, one) == primary;
     return !is_primary && json_at(one, {"spec", "unschedulable"}) == true ? 0 : 1;
   });
   return found;

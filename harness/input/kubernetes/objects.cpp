@@ -6,6 +6,7 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
 #include "harness/input/cluster/node_names.h"
+#include "harness/input/cluster/roles.h"
 
 namespace ernstfall {
 
@@ -15,6 +16,33 @@ std::string kubernetes_condition(const json& object, std::string_view type) {
   for (const json& condition : json_at(object, {"status", "conditions"}))
     if (json_text_at(condition, {"type"}) == type) return json_text_at(condition, {"status"});
   return "Unknown";
+}
+
+bool is_ready(const json& node_or_pod) {
+  return kubernetes_condition(node_or_pod, "Ready") == "True";
+}
+
+bool is_control_node(const json& node) {
+  const json& labels = json_at(node, {"metadata", "labels"});
+  return labels.contains("node-role.kubernetes.io/control-plane") ||
+         labels.contains("node-role.kubernetes.io/master");
+}
+
+std::string kubelet_version(const json& node) {
+  return json_text_at(node, {"status", "nodeInfo", "kubeletVersion"});
+}
+
+bool has_ended(const json& pod) {
+  return starts_with_any(json_text_at(pod, {"status", "phase"}), {"Succeeded", "Failed"});
+}
+
+std::string gone_by(const json& pod) {
+  return json_text_at(pod, {"metadata", "deletionTimestamp"});
+}
+
+std::string own_node_name(const Cluster& cluster, const json& node) {
+  return own_node_name(cluster, json_text_at(node, {"metadata", "name"}),
+                       json_at(node, {"status", "addresses"}));
 }
 
 std::string own_node_name(const Cluster& cluster, const std::string& name, const json& addresses) {
@@ -33,13 +61,8 @@ std::string own_node_name(const Cluster& cluster, const std::string& name, const
 }
 
 std::vector<std::string> nodes_with_api_key(const Cluster& cluster) {
-  std::vector<std::string> control;
-  std::vector<std::string> all;
-  for (const Node& node : cluster.nodes) {
-    all.push_back(node.name);
-    if (node.has_role("control")) control.push_back(node.name);
-  }
-  return control.empty() ? all : control;
+  const Argv control = nodes_with_role(cluster, "control");
+  return control.empty() ? pluck(cluster.nodes, &Node::name) : control;
 }
 
 bool serves_users(const Cluster& cluster, const json& pod) {

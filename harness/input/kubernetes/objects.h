@@ -9,9 +9,16 @@ namespace ernstfall {
 
 // "True", "False" or "Unknown".
 std::string kubernetes_condition(const nlohmann::json& object, std::string_view type);
+bool is_ready(const nlohmann::json& node_or_pod);
+bool is_control_node(const nlohmann::json& node);
+std::string kubelet_version(const nlohmann::json& node);  // "v1.31.4+k3s1"
+bool has_ended(const nlohmann::json& pod);
+// By when a pod that was told to end should be gone: "2026-12-19T02:00:00Z"; empty for any other.
+std::string gone_by(const nlohmann::json& pod);
 // Kubernetes may call a node by another name than its owner does; `addresses` are the API's.
 std::string own_node_name(const Cluster& cluster, const std::string& name,
                           const nlohmann::json& addresses);
+std::string own_node_name(const Cluster& cluster, const nlohmann::json& node);
 // The nodes that may hold API credentials: the control nodes, or all if none has that role.
 std::vector<std::string> nodes_with_api_key(const Cluster& cluster);
 bool selects(const PodSelection& selection, const nlohmann::json& pod);

@@ -94,6 +94,20 @@ const Json& template_of(const ApiLists& api, const Workload& owner) {
                  {"spec", "template"});
 }
 
+std::string node_called(const Cluster& cluster, const ApiLists& api, const std::string& called,
+                        const Json& addresses) {
+  for (const Json& node : api.items("nodes"))
+    if (object_name(node) == called ||
+        json_at(node, {"metadata", "labels", "kubernetes.io/hostname"}) == called)
+      return own_node_name(cluster, node);
+  return own_node_name(cluster, called, addresses);
+}
+
+std::string node_of_pod(const Cluster& cluster, const ApiLists& api, const Json& pod) {
+  const Json address{{"address", json_text_at(pod, {"status", "hostIP"})}};
+  return node_called(cluster, api, json_text_at(pod, {"spec", "nodeName"}), Json::array({address}));
+}
+
 bool is_same_workload(const Workload& a, const Workload& b) {
   return a.name == b.name && a.pods.name_space == b.pods.name_space;
 }
@@ -129,9 +143,8 @@ std::vector<std::int64_t> served_ports(const ApiLists& api, const Json& pod) {
 std::vector<OwnedPod> read_pod_owners(const ApiLists& api) {
   std::vector<OwnedPod> all;
   for (const nlohmann::json& pod : api.items("pods")) {
-    const std::string phase = json_text_at(pod, {"status", "phase"});
     const auto [kind, name] = pod_owners::top_owner_of(api, pod);
-    if (phase == "Succeeded" || phase == "Failed" || kind == "cronjob") continue;
+    if (has_ended(pod) || kind == "cronjob") continue;
     OwnedPod& one = all.emplace_back();
     one.pod = pod;
     one.owner = {kind + "/" + name, {object_namespace(pod), ""}};

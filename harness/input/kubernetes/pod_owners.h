@@ -17,6 +17,10 @@ struct OwnedPod {
 std::vector<OwnedPod> read_pod_owners(const ApiLists& api);
 // What its Deployment or StatefulSet makes new pods from; null for another owner.
 const nlohmann::json& template_of(const ApiLists& api, const Workload& owner);
+// The cluster file's name for the node that Kubernetes has under this name or host name.
+std::string node_called(const Cluster& cluster, const ApiLists& api, const std::string& called,
+                        const nlohmann::json& addresses = {});
+std::string node_of_pod(const Cluster& cluster, const ApiLists& api, const nlohmann::json& pod);
 bool is_same_workload(const Workload& a, const Workload& b);
 bool is_behind_service(const nlohmann::json& pod, const nlohmann::json& service);
 // The pod's own port for one of a Service; 0 if it has none, or that is not TCP.

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <map>
+#include <regex>
 #include <set>
 #include <sstream>
 
@@ -100,8 +101,8 @@ TEST(Modules, ScriptsSourceOnlyWhatLiesBelowThem) {
   for (const char* planted :
        {"harness/execution/path/new.sh", "harness/foundation/node_scripts/new.sh"})
     EXPECT_THAT(
-        sourced_against_layers(modules, planted, "#!/bin/sh\n. ../../analysis/check/host.sh\n"),
-        testing::ElementsAre("harness/analysis/check/host.sh"));
+        sourced_against_layers(modules, planted, "#!/bin/sh\n. ../../execution/facts/host.sh\n"),
+        testing::ElementsAre("harness/execution/facts/host.sh"));
   for (const auto& entry : fs::recursive_directory_iterator("harness")) {
     const fs::path& file = entry.path();
     if (file.extension() != ".sh") continue;
@@ -142,6 +143,28 @@ TEST(Modules, UseNoHigherLayer) {
   EXPECT_THAT(uses_of_higher_layers(modules), testing::IsEmpty());
   modules.included["probes"].insert("verdict");
   EXPECT_THAT(uses_of_higher_layers(modules), testing::Contains("probes uses verdict"));
+}
+
+// The headers and types through which a file could reach a node or a server.
+Argv ways_to_a_cluster(const std::string& source) {
+  static const std::regex kWay(
+      R"((facts/read_facts|inject/(executor|world)|remote/remote|http/engine)\.h|)"
+      R"(\b(NodeSet|Executor|Remote|make_remote|HttpEngine|World|real_world|curl_easy_init)\b)");
+  Argv found;
+  for (std::sregex_iterator way(source.begin(), source.end(), kWay), end; way != end; ++way)
+    found.push_back(way->str());
+  return found;
+}
+
+TEST(Modules, AnalysisUsesNeitherSshNorHttp) {
+  EXPECT_THAT(ways_to_a_cluster("#include \"harness/execution/facts/read_facts.h\"\n"
+                                "void ask(const NodeSet& nodes, HttpEngine& http);"),
+              testing::ElementsAre("facts/read_facts.h", "NodeSet", "HttpEngine"));
+  for (const auto& entry : fs::recursive_directory_iterator("harness/analysis")) {
+    const fs::path& file = entry.path();
+    if (file.extension() != ".cpp" && file.extension() != ".h") continue;
+    EXPECT_THAT(ways_to_a_cluster(read_file(file).value()), testing::IsEmpty()) << file;
+  }
 }
 
 TEST(Modules, DependOnEachOtherOneWay) {

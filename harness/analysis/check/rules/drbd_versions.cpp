@@ -5,6 +5,7 @@
 #include <set>
 
 #include "harness/analysis/check/rule.h"
+#include "harness/analysis/check/rules/drbd_advice.h"
 #include "harness/foundation/drbd/version.h"
 
 namespace ernstfall {
@@ -51,18 +52,12 @@ std::vector<std::string> said_in_handshake(const DrbdOptions& config, const char
   return values;
 }
 
-// Each node whose files could be read, beside the first of them.
-template <typename Compare>
-void compare_configs(const LintFacts& facts, Look& look, Compare compare) {
-  const DrbdFacts* first = nullptr;
-  for (const DrbdFacts& drbd : facts.drbd) {
-    look.at(drbd.node);
-    if (look.need(drbd.config) == nullptr) continue;
-    if (first == nullptr)
-      first = &drbd;
-    else
-      compare(drbd, *first);
-  }
+// The members whose files could be read. Each is compared with the first of them.
+std::vector<const DrbdFacts*> with_config(const ClusterFacts& facts, Look& look) {
+  std::vector<const DrbdFacts*> members;
+  for (const DrbdFacts& drbd : facts.drbd)
+    if (look.at(drbd.node).knows(drbd.config)) members.push_back(&drbd);
+  return members;
 }
 
 std::string or_none(const std::vector<std::string>& values) {
@@ -79,76 +74,77 @@ bool has_diskless_member(const DrbdNodeState& state) {
   return false;
 }
 
-const LintRule kDrbdVersionRules[] = {
+void judge_same_config(const ClusterFacts& facts, Look& look) {
+  const auto members = with_config(facts, look);
+  for (const DrbdFacts* drbd : members)
+    for (const auto& [one, other] : {std::pair{drbd, members[0]}, std::pair{members[0], drbd}})
+      if (const DrbdOption* only = missing_in(*one->config, *other->config)) {
+        look.found_on(one->node, {Msg::lint_config_same_what, {one_line(*only), other->node}},
+                      "drbdadm --dry-run dump " + shell_quote_word(drbd->resource));
+        break;
+      }
+}
+
+void judge_handshake(const ClusterFacts& facts, Look& look) {
+  const auto members = with_config(facts, look);
+  for (const DrbdFacts* drbd : members)
+    for (const auto& [key, by_default] : kHandshake) {
+      const Argv here = said_in_handshake(*drbd->config, key, by_default);
+      const Argv there = said_in_handshake(*members[0]->config, key, by_default);
+      if (here != there)
+        look.found_on(
+            drbd->node,
+            {Msg::lint_incompatible_what, {key, or_none(here), or_none(there), members[0]->node}},
+            set_drbd_option(*drbd, fmt::format("net {{ {} {}; }}", key, or_none(there))));
+    }
+}
+
+// "RELEASE VERSION" of the kernel that starts next; without a version, it has no DRBD.
+Result<Argv> next_kernel_of(const DrbdFacts& drbd) {
+  ERNSTFALL_TRY(const Argv lines, drbd.lines("modules"));
+  if (lines.empty()) return fail(Errc::unsupported, "no kernel is started from /boot");
+  return words_of(lines.back());
+}
+
+}  // namespace
+
+const std::vector<LintRule> kDrbdVersionRules{
     {.id = "drbd.config-applied",
      .severity = LintSeverity::warning,
      .title = Msg::lint_not_applied,
-     .why = Msg::lint_not_applied_why,
      .source = "drbdadm(8): adjust, --dry-run",
      .judge =
          [](const DrbdFacts& drbd, Look& look) {
-           const auto* commands = look.need(drbd.not_applied);
-           if (commands == nullptr) return;
-           for (const std::string& command : *commands)
-             look.found(command, "drbdadm adjust " + shell_quote_word(drbd.resource));
+           // That `adjust` would attach or connect does not show a changed file.
+           for (const std::string& command : look.each(drbd.lines("adjust")))
+             if (command.find("-options ") != std::string::npos)
+               look.found(command, "drbdadm adjust " + shell_quote_word(drbd.resource));
          }},
     {.id = "drbd.config-same",
      .severity = LintSeverity::warning,
      .title = Msg::lint_config_same,
-     .why = Msg::lint_config_same_why,
      .source = "https://linbit.com/drbd-user-guide/users-guide-drbd-8-4/#s-configure-resource",
-     .judge =
-         [](const LintFacts& facts, Look& look) {
-           compare_configs(facts, look, [&look](const DrbdFacts& drbd, const DrbdFacts& first) {
-             const DrbdOption* here = missing_in(*drbd.config, *first.config);
-             const DrbdOption* there = missing_in(*first.config, *drbd.config);
-             const std::string command =
-                 fmt::format("drbdadm --dry-run dump {}", shell_quote_word(drbd.resource));
-             if (here != nullptr)
-               look.found({Msg::lint_config_same_what, {one_line(*here), first.node}}, command);
-             else if (there != nullptr)
-               look.found_on(first.node,
-                             {Msg::lint_config_same_what, {one_line(*there), drbd.node}}, command);
-           });
-         }},
+     .judge = judge_same_config},
     {.id = "drbd.incompatible",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,
      .forbids = Forbids::restart_of_any_member,
      .title = Msg::lint_incompatible,
-     .why = Msg::lint_incompatible_why,
      .source = "https://github.com/LINBIT/drbd: drbd_receiver.c, receive_protocol()",
-     .judge =
-         [](const LintFacts& facts, Look& look) {
-           compare_configs(facts, look, [&look](const DrbdFacts& drbd, const DrbdFacts& first) {
-             for (const auto& [key, by_default] : kHandshake) {
-               const auto here = said_in_handshake(*drbd.config, key, by_default);
-               const auto there = said_in_handshake(*first.config, key, by_default);
-               if (here != there)
-                 look.found(
-                     {Msg::lint_incompatible_what,
-                      {key, or_none(here), or_none(there), first.node}},
-                     set_drbd_option(drbd, fmt::format("net {{ {} {}; }}", key, or_none(there))));
-             }
-           });
-         }},
+     .judge = judge_handshake},
     {.id = "drbd.versions-same",
      .severity = LintSeverity::notice,
      .title = Msg::lint_versions_same,
-     .why = Msg::lint_versions_same_why,
      .source = "https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/#s-upgrading-drbd",
      .judge =
-         [](const LintFacts& facts, Look& look) {
+         [](const ClusterFacts& facts, Look& look) {
            std::map<std::string, std::string> versions;
-           std::set<std::string> different;
-           for (const DrbdFacts& drbd : facts.drbd) {
-             look.at(drbd.node);
-             if (const std::string* version = look.need(drbd.version)) {
-               versions[drbd.node] = *version;
-               different.insert(*version);
-             }
-           }
-           if (different.size() > 1)
+           for (const DrbdFacts& drbd : facts.drbd)
+             if (look.at(drbd.node).knows(drbd.version())) versions[drbd.node] = *drbd.version();
+           const auto differs = [&](const auto& one) {
+             return one.second != versions.begin()->second;
+           };
+           if (std::ranges::any_of(versions, differs))
              for (const auto& [node, version] : versions)
                look.found_on(node, version, "cat /proc/drbd");
          }},
@@ -157,31 +153,26 @@ const LintRule kDrbdVersionRules[] = {
      .blocks_upgrade = true,
      .forbids = Forbids::restart,
      .title = Msg::lint_next_kernel,
-     .why = Msg::lint_next_kernel_why,
      .source = "https://github.com/LINBIT/drbd/issues/111",
      .judge =
          [](const DrbdFacts& drbd, Look& look) {
-           const auto* kernels = look.need(drbd.kernels);
-           if (kernels == nullptr) return;
-           const std::string* version = look.need(drbd.version);
-           if (version == nullptr) return;
-           const KernelFacts& next = kernels->back();
-           if (next.drbd.substr(0, 1) != version->substr(0, 1))
-             look.found(
-                 {next.drbd.empty() ? Msg::lint_next_kernel_none : Msg::lint_next_kernel_other,
-                  {next.release, next.drbd, *version}},
-                 "dkms autoinstall -k " + shell_quote_word(next.release));
+           const auto next = look.need(next_kernel_of(drbd));
+           if (!next || !look.knows(drbd.version())) return;
+           const std::string module = next->size() > 1 ? (*next)[1] : "";
+           if (module.substr(0, 1) != drbd.version()->substr(0, 1))
+             look.found({module.empty() ? Msg::lint_next_kernel_none : Msg::lint_next_kernel_other,
+                         {next->front(), module, *drbd.version()}},
+                        "dkms autoinstall -k " + shell_quote_word(next->front()));
          }},
     {.id = "drbd.silent-divergence",
      .severity = LintSeverity::error,
      .title = Msg::lint_divergence,
-     .why = Msg::lint_divergence_why,
      .source = "https://github.com/LINBIT/drbd: ChangeLog of 9.2.19 and 9.3.3",
      .judge =
          [](const DrbdFacts& drbd, Look& look) {
-           const std::string* version = look.need(drbd.version);
-           const DrbdNodeState* state = look.need(drbd.state);
-           if (version == nullptr || state == nullptr || !has_diskless_member(*state)) return;
+           const auto version = look.need(drbd.version());
+           const auto state = look.need(drbd.running());
+           if (!version || !state || !has_diskless_member(*state)) return;
            const auto numbers = version_numbers(*version);
            if (!numbers) return look.unknown("version " + *version);
            const VersionNumbers fixed = *numbers < VersionNumbers{9, 3, 0}
@@ -191,11 +182,5 @@ const LintRule kDrbdVersionRules[] = {
              look.found("DRBD " + *version, "apt-get install --only-upgrade drbd-dkms");
          }},
 };
-
-}  // namespace
-
-std::span<const LintRule> drbd_version_rules() {
-  return kDrbdVersionRules;
-}
 
 }  // namespace ernstfall

@@ -1,7 +1,6 @@
 // host_recovery: whether a node comes back from a crash by itself, and leaves traces that tell why.
 #include <map>
 
-#include "harness/analysis/check/mount_facts.h"
 #include "harness/analysis/check/rule.h"
 #include "harness/foundation/core/lists.h"
 
@@ -14,19 +13,23 @@ constexpr std::string_view kFeedWatchdog =
     "mkdir -p /etc/systemd/system.conf.d && printf '[Manager]\\nRuntimeWatchdogSec=60s\\n' > "
     "/etc/systemd/system.conf.d/watchdog.conf && systemctl daemon-reexec";
 
-// These need the watchdog for themselves, drbd-reactor only while its node serves.
-bool has_watchdog_user(const HostFacts& host) {
-  return host.ha_units && (host.ha_units->contains("sbd.service") ||
-                           host.ha_units->contains("drbd-reactor.service"));
+// A container, or a kernel that is a process, has no clock and no panic of its own.
+bool shares_its_kernel(const NodeFacts& host) {
+  constexpr std::array<std::string_view, 10> kShared{
+      "uml",    "lxc",    "lxc-libvirt", "systemd-nspawn", "docker",
+      "podman", "openvz", "wsl",         "proot",          "container-other"};
+  return contains(kShared, host.word("virtualization").value_or(""));
 }
 
-void judge_hangs(const HostFacts& host, Look& look) {
-  if (host.shares_its_kernel()) return;
-  const Argv* states = look.need(host.watchdogs);
-  if (states == nullptr) return;
+void judge_hangs(const NodeFacts& host, Look& look) {
+  if (shares_its_kernel(host)) return;
+  const auto states = look.need(host.lines("watchdogs"));
+  if (!states) return;
   if (contains(*states, "slow")) return look.found(Msg::lint_watchdog_slow, "wdctl");
   if (contains(*states, "active")) return;
-  const bool is_taken = has_watchdog_user(host);
+  // These need the watchdog for themselves, drbd-reactor only while its node serves.
+  const bool is_taken = !ha_unit_state(host, "sbd.service").empty() ||
+                        !ha_unit_state(host, "drbd-reactor.service").empty();
   if (contains(*states, "alarm-active") || (!is_taken && contains(*states, "alarm-inactive")))
     return look.found(Msg::lint_watchdog_alarm,
                       "echo blacklist mei_wdt > /etc/modprobe.d/mei_wdt.conf  # and reboot");
@@ -39,7 +42,7 @@ void judge_hangs(const HostFacts& host, Look& look) {
                   kFeedWatchdog));
 }
 
-void judge_power_controls(const LintFacts& facts, Look& look) {
+void judge_power_controls(const ClusterFacts& facts, Look& look) {
   for (const auto& [node, answered] : facts.power_controls) {
     look.at(node);
     if (answered)
@@ -51,97 +54,128 @@ void judge_power_controls(const LintFacts& facts, Look& look) {
   }
 }
 
-const LintRule kHostRecoveryRules[] = {
+// Only what is certain: a clock is known within the time that its node took to answer.
+void judge_clocks(const ClusterFacts& facts, Look& look) {
+  std::multimap<double, std::string, std::greater<>> at_least_ahead_s;
+  std::multimap<double, std::string> at_most_ahead_s;
+  for (const NodeFacts& host : facts.nodes)
+    if (const auto clock_s = look.at(host.node).need(clock_s_of(host))) {
+      at_least_ahead_s.emplace(*clock_s - host.answered_s, host.node);
+      at_most_ahead_s.emplace(*clock_s - host.asked_s, host.node);
+    }
+  if (at_most_ahead_s.empty()) return;
+  const auto& [fastest_s, ahead] = *at_least_ahead_s.begin();
+  const auto& [slowest_s, behind] = *at_most_ahead_s.begin();
+  if (const double apart_s = fastest_s - slowest_s; apart_s > kClockSeconds)
+    look.about({}).found_on(ahead, {Msg::lint_clock_what, {behind, DurationValue{apart_s * 1e3}}},
+                            "timedatectl status");
+}
+
+// From 'Unattended-Upgrade::Automatic-Reboot "true";': "02:00" or "now"; empty: never.
+std::string automatic_reboot_time(const Argv& lines) {
+  std::map<std::string, std::string> values{{"Automatic-Reboot-Time ", "now"}};
+  for (const std::string& line : lines)
+    if (const Argv parts = split(line, '"'); parts.size() > 1)
+      values[parts[0].substr(parts[0].rfind(':') + 1)] = parts[1];
+  const bool reboots = contains(Argv{"true", "1", "yes"}, values["Automatic-Reboot "]);
+  return reboots ? values["Automatic-Reboot-Time "] : "";
+}
+
+void judge_fstab(const NodeFacts& host, Look& look) {
+  const auto fstab = look.need(host.lines("fstab"));
+  if (!fstab || !look.knows(host.text("on-drbd"))) return;
+  const std::set<std::string> places = replicated_places(look.facts);
+  for (const std::string& line : *fstab) {
+    const auto mount = parse_mount(line);
+    if (!mount || mount->has("noauto") || mount->has("nofail")) continue;
+    const bool binds = mount->has("bind") || mount->has("rbind");
+    const auto is_bound_to = [&](const std::string& place) {
+      return binds && is_at_or_below(mount->device, place);
+    };
+    for (const NodeFacts& any : look.facts.nodes)
+      if (binds && places.empty()) look.knows(any.text("mounts"));
+    // If this node cannot tell, rely on the node that has it mounted.
+    if (lies_on_drbd(host, *mount).value_or(places.contains(mount->place)) ||
+        std::ranges::any_of(places, is_bound_to))
+      look.found(line, "editor /etc/fstab");
+  }
+}
+
+void judge_next_boot(const NodeFacts& host, Look& look) {
+  for (const std::string& flaw : look.each(host.lines("boot-flaws"))) {
+    const Argv words = words_of(flaw);
+    if (words.size() == 3 && words[0] == "package")
+      look.about(words[1]).found(labelled(words[1], words[2]), "df -h /boot; dpkg --configure -a");
+    else if (words.size() == 2)
+      look.found({words[0] == "missing" ? Msg::lint_boot_file : Msg::lint_initramfs, {words[1]}},
+                 "df -h /boot; ls -l /boot");
+    else
+      look.unknown(flaw);
+  }
+}
+
+}  // namespace
+
+const std::vector<LintRule> kHostRecoveryRules{
     {.id = "host.clock",
      .severity = LintSeverity::warning,
      .title = Msg::lint_clock,
-     .why = Msg::lint_clock_why,
      .source = "https://docs.k3s.io/installation/requirements",
-     .judge =
-         [](const LintFacts& facts, Look& look) {
-           // Only what is certain: by the bounds within which each clock is known.
-           const HostFacts* ahead = nullptr;
-           const HostFacts* behind = nullptr;
-           for (const HostFacts& host : facts.hosts) {
-             look.at(host.node);
-             const NodeClockFacts* clock = look.need(host.clock);
-             if (clock == nullptr) continue;
-             if (ahead == nullptr || clock->lower_s > ahead->clock->lower_s) ahead = &host;
-             if (behind == nullptr || clock->upper_s < behind->clock->upper_s) behind = &host;
-           }
-           if (ahead == nullptr) return;
-           const double apart = ahead->clock->lower_s - behind->clock->upper_s;
-           if (apart > kClockSeconds)
-             look.about({}).found_on(
-                 ahead->node, {Msg::lint_clock_what, {behind->node, DurationValue{apart * 1e3}}},
-                 "timedatectl status");
-         }},
+     .judge = judge_clocks},
     {.id = "host.time-sync",
      .severity = LintSeverity::warning,
      .title = Msg::lint_time_sync,
-     .why = Msg::lint_time_sync_why,
      .source = "timedatectl(1): NTPSynchronized",
      .judge =
-         [](const HostFacts& host, Look& look) {
-           if (host.shares_its_kernel()) return;
-           const bool* synchronized = look.need(host.time_synchronized);
-           if (synchronized != nullptr && !*synchronized)
+         [](const NodeFacts& host, Look& look) {
+           if (!shares_its_kernel(host) &&
+               look.need(host.word("time-sync")).value_or("yes") != "yes")
              look.found("NTPSynchronized=no", "timedatectl set-ntp true");
          }},
     {.id = "host.panic",
      .severity = LintSeverity::warning,
      .title = Msg::lint_panic,
-     .why = Msg::lint_panic_why,
      .source = "https://docs.kernel.org/admin-guide/sysctl/kernel.html#panic",
      .cost = LintCost::node_stays_dead,
      .judge =
-         [](const HostFacts& host, Look& look) {
-           if (host.shares_its_kernel()) return;
-           const std::string* panic = look.need(host.panic);
-           if (panic != nullptr && *panic == "0")
+         [](const NodeFacts& host, Look& look) {
+           if (!shares_its_kernel(host) && look.need(host.word("panic")) == "0")
              look.found("kernel.panic = 0",
                         "echo kernel.panic=10 > /etc/sysctl.d/60-panic.conf && sysctl --system");
          }},
     {.id = "host.watchdog",
      .severity = LintSeverity::notice,
      .title = Msg::lint_watchdog,
-     .why = Msg::lint_watchdog_why,
      .source = "systemd-system.conf(5): RuntimeWatchdogSec=",
      .cost = LintCost::node_stays_hung,
      .judge = judge_hangs},
     {.id = "host.power-control",
      .severity = LintSeverity::warning,
      .title = Msg::lint_power_control,
-     .why = Msg::lint_power_control_why,
      .source = "docs/reference/cluster-file.md",
      .judge = judge_power_controls},
     {.id = "host.journal",
      .severity = LintSeverity::notice,
      .title = Msg::lint_journal,
-     .why = Msg::lint_journal_why,
      .source = "journald.conf(5): Storage=",
      .judge =
-         [](const HostFacts& host, Look& look) {
-           const bool* kept = look.need(host.journal_kept);
-           if (kept != nullptr && !*kept)
+         [](const NodeFacts& host, Look& look) {
+           if (look.need(host.word("journal")).value_or("kept") != "kept")
              look.found("/run/log/journal", "mkdir -p /var/log/journal && journalctl --flush");
          }},
     {.id = "host.reboots-together",
      .severity = LintSeverity::warning,
      .title = Msg::lint_reboots,
-     .why = Msg::lint_reboots_why,
      .source = "/etc/apt/apt.conf.d/50unattended-upgrades: Automatic-Reboot-Time",
      .judge =
-         [](const LintFacts& facts, Look& look) {
-           std::map<std::string, std::vector<std::string>> by_time;
-           for (const HostFacts& host : facts.hosts) {
-             look.at(host.node);
-             const std::string* time = look.need(host.automatic_reboot);
-             if (time != nullptr && !time->empty()) by_time[*time].push_back(host.node);
-           }
+         [](const ClusterFacts& facts, Look& look) {
+           std::map<std::string, Argv> by_time;
+           for (const NodeFacts& host : facts.nodes)
+             by_time[automatic_reboot_time(look.at(host.node).each(host.lines("automatic-reboot")))]
+                 .push_back(host.node);
            for (const auto& [time, nodes] : by_time)
              for (const std::string& node : nodes)
-               if (nodes.size() > 1)
+               if (!time.empty() && nodes.size() > 1)
                  look.found_on(node, "Automatic-Reboot-Time " + time,
                                "editor /etc/apt/apt.conf.d/50unattended-upgrades");
          }},
@@ -149,52 +183,45 @@ const LintRule kHostRecoveryRules[] = {
      .severity = LintSeverity::warning,
      .forbids = Forbids::restart,
      .title = Msg::lint_fstab,
-     .why = Msg::lint_fstab_why,
      .source = "systemd.mount(5): nofail, noauto",
-     .judge =
-         [](const LintFacts& facts, Look& look) {
-           const std::set<std::string> places = facts.replicated_places();
-           for (const HostFacts& host : facts.hosts) {
-             look.at(host.node);
-             const auto* fstab = look.need(host.fstab);
-             if (fstab == nullptr || look.need(host.on_drbd) == nullptr) continue;
-             for (const std::string& line : *fstab) {
-               const auto mount = parse_mount(line);
-               if (!mount || mount->has("noauto") || mount->has("nofail")) continue;
-               const bool binds = mount->has("bind") || mount->has("rbind");
-               const auto is_bound_to = [&](const std::string& place) {
-                 return binds && is_at_or_below(mount->device, place);
-               };
-               for (const HostFacts& any : facts.hosts)
-                 if (binds && places.empty()) (void)look.need(any.mounts);
-               // If this node cannot tell, rely on the node that has it mounted.
-               if (host.lies_on_drbd(*mount).value_or(places.contains(mount->place)) ||
-                   std::ranges::any_of(places, is_bound_to))
-                 look.found(line, "editor /etc/fstab");
-             }
-           }
-         }},
+     .judge = judge_fstab},
     {.id = "host.write-barriers",
      .severity = LintSeverity::error,
      .title = Msg::lint_barriers,
-     .why = Msg::lint_barriers_why,
      .source = "ext4(5): nobarrier",
      .cost = LintCost::writes_are_lost,
      .judge =
-         [](const HostFacts& host, Look& look) {
-           const auto* mounts = look.need(host.mounts);
-           if (mounts == nullptr) return;
-           for (const MountFacts& mount : *mounts)
+         [](const NodeFacts& host, Look& look) {
+           for (const Mount& mount : look.each(mounts_of(host)))
              if (mount.has("nobarrier") || mount.has("barrier=0"))
                look.found(mount.place + ": nobarrier",
                           "mount -o remount,barrier=1 " + shell_quote_word(mount.place));
          }},
+    {.id = "host.next-boot",
+     .severity = LintSeverity::error,
+     .blocks_upgrade = true,
+     .forbids = Forbids::restart,
+     .title = Msg::lint_next_boot,
+     .source = "update-initramfs(8), dpkg(1): Package states",
+     .judge = judge_next_boot},
+    {.id = "host.passphrase",
+     .severity = LintSeverity::warning,
+     .forbids = Forbids::restart,
+     .title = Msg::lint_passphrase,
+     .source = "crypttab(5)",
+     .judge = EachLine{"locked-disks", "editor /etc/crypttab"}},
+    {.id = "host.not-enabled",
+     .severity = LintSeverity::warning,
+     .forbids = Forbids::restart,
+     .title = Msg::lint_not_enabled,
+     .source = "systemctl(1): is-enabled",
+     .judge = EachLine{"disabled-units", "systemctl enable {}"}},
+    {.id = "host.manual-start",
+     .severity = LintSeverity::notice,
+     .forbids = Forbids::unattended_restart,
+     .title = Msg::lint_manual_start,
+     .source = "systemctl(1): is-enabled",
+     .judge = EachLine{"disabled-service"}},
 };
-
-}  // namespace
-
-std::span<const LintRule> host_recovery_rules() {
-  return kHostRecoveryRules;
-}
 
 }  // namespace ernstfall

@@ -1,5 +1,6 @@
 // service: whether users are served now, and go on to be.
 #include "harness/analysis/check/rule.h"
+#include "harness/execution/facts/containers.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -9,19 +10,14 @@ std::string curl(const ServiceConfig& service) {
   return "curl -v " + shell_quote_word(service.url);
 }
 
-void judge_restart_policies(const LintFacts& facts, Look& look) {
-  for (const HostFacts& host : facts.hosts) {
-    if (!facts.cluster.runs_drbd(host.node)) continue;
-    look.at(host.node);
-    const auto* containers = look.need(host.containers);
-    if (containers == nullptr) continue;
-    for (const NodeContainer& one : *containers)
-      if (std::ranges::any_of(facts.cluster.each_resource(), [&one](const Cluster& view) {
-            return view.drbd && !view.drbd->mount.empty() && one.starts_without(view.drbd->mount);
-          }))
-        look.found(one.name + ": restart=" + one.restart_policy,
-                   shell_quote(Argv{one.engine, "update", "--restart=no", one.name}));
-  }
+void judge_restart_policies(const NodeFacts& host, Look& look) {
+  if (!look.facts.cluster.runs_drbd(host.node)) return;
+  for (const NodeContainer& one : look.each(containers_of(host)))
+    if (std::ranges::any_of(volume_mounts(look.facts.cluster), [&one](const std::string& mount) {
+          return !mount.empty() && one.starts_without(mount);
+        }))
+      look.found(one.name + ": restart=" + one.restart_policy,
+                 shell_quote(Argv{one.engine, "update", "--restart=no", one.name}));
 }
 
 // As the probes and the ledger ask for them; curl wants to know the password itself.
@@ -30,79 +26,68 @@ std::string curl_files(const ServiceConfig& service) {
                      shell_quote_word(webdav_url(service, "")));
 }
 
-void judge_durable_uploads(const LintFacts& facts, Look& look) {
-  if (!facts.service || facts.service->product != kOpenCloudProduct || !facts.cluster.drbd) return;
-  for (const HostFacts& host : facts.hosts) {
-    if (!facts.cluster.runs_drbd(host.node)) continue;
-    look.at(host.node);
-    const auto* mounts = look.need(host.mounts);
-    if (mounts == nullptr || host.has_flush_proxy()) continue;
-    for (const MountFacts& mount : *mounts)
-      if (mount.place == facts.cluster.drbd->mount && !mount.has("dirsync") && !mount.has("sync"))
-        look.found(mount.place);
-  }
+void judge_durable_uploads(const NodeFacts& host, Look& look) {
+  const auto& service = look.facts.service;
+  const Cluster& cluster = look.facts.cluster;
+  if (!service || service->product != kOpenCloudProduct || !cluster.runs_drbd(host.node)) return;
+  for (const Mount& mount : look.each(mounts_of(host)))
+    if (mount.place == cluster.drbd->mount && !mount.has("dirsync") && !mount.has("sync") &&
+        !has_flush_proxy(host))
+      look.found(mount.place);
 }
 
-const LintRule kServiceRules[] = {
+void judge_answers(const ServiceFacts& service, Look& look) {
+  constexpr int kNotFound = 404;
+  constexpr int kServerError = 500;
+  const ServiceConfig& config = service.config;
+  if (!service.page && config.has_client() && service.page.error().code == Errc::unreachable)
+    return look.about({}).found(service.page.error().what,
+                                shell_quote(client_command(config)) + " get ernstfall-check/key");
+  if (!service.page && !config.has_client() && service.page.error().code != Errc::busy)
+    return look.about({}).found(config.url + ": " + service.page.error().what, curl(config));
+  const auto page = look.need(service.page);
+  if (!page || config.has_client()) return;
+  if (*page >= kServerError)
+    return look.about({}).found(fmt::format("{}: {}", config.url, *page), curl(config));
+  // A proxy may answer every page with an apology and 200, and some have no first page.
+  const auto health = look.need(service.health);
+  if (!health) return;
+  const std::string answers =
+      fmt::format("{}: {}, {}: {}", config.url, *page, config.health.path, *health);
+  if (*page == kNotFound && *health >= kNotFound)
+    look.about({}).found(answers, curl(config));
+  else if (!service.unhealthy.empty())
+    look.about({}).found(
+        answers + ", " + service.unhealthy,
+        "curl -v " + shell_quote_word(service_request(config, config.health.path).url));
+}
+
+}  // namespace
+
+const std::vector<LintRule> kServiceRules{
     {.id = "service.answers",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,
      .title = Msg::lint_service,
-     .why = Msg::lint_service_why,
      .source = "https://www.rfc-editor.org/rfc/rfc9110#name-server-error-5xx",
-     .judge =
-         [](const ServiceFacts& service, Look& look) {
-           constexpr int kNotFound = 404;
-           constexpr int kServerError = 500;
-           const ServiceConfig& config = service.config;
-           if (config.has_client() &&
-               (service.page || service.page.error().code != Errc::unreachable))
-             return void(look.need(service.page));
-           if (config.has_client())
-             return look.about({}).found(
-                 service.page.error().what,
-                 shell_quote(client_command(config)) + " get ernstfall-check/key");
-           if (!service.page)
-             return look.about({}).found(config.url + ": " + service.page.error().what,
-                                         curl(config));
-           const int page = *look.need(service.page);
-           if (page >= kServerError)
-             return look.about({}).found(fmt::format("{}: {}", config.url, page), curl(config));
-           // A proxy may answer every page with an apology and 200, and some have no first page.
-           const int* health = look.need(service.health);
-           if (health == nullptr) return;
-           const std::string answers =
-               fmt::format("{}: {}, {}: {}", config.url, page, config.health.path, *health);
-           if (page == kNotFound && *health >= kNotFound)
-             look.about({}).found(answers, curl(config));
-           else if (!service.unhealthy.empty())
-             look.about({}).found(
-                 answers + ", " + service.unhealthy,
-                 "curl -v " + shell_quote_word(service_request(config, config.health.path).url));
-         }},
+     .judge = judge_answers},
     {.id = "service.off-volume",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,
      .title = Msg::lint_off_volume,
-     .why = Msg::lint_off_volume_why,
      .source = "proc(5): mountinfo",
-     .judge =
-         [](const HostFacts& host, Look& look) {
-           if (const auto* mounts = look.need(host.off_volume))
-             for (const std::string& mount : *mounts) look.found(mount);
-         }},
+     .judge = EachLine{"off-volume"}},
     {.id = "service.login",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,
      .title = Msg::lint_login,
-     .why = Msg::lint_login_why,
      .source = "https://www.rfc-editor.org/rfc/rfc4918#section-9.1",
      .judge =
          [](const ServiceFacts& service, Look& look) {
            constexpr int kMultiStatus = 207;
            constexpr int kNotFound = 404;
-           const int* status = look.need(service.login);
-           if (status == nullptr || *status == kMultiStatus) return;
+           const auto status = look.need(service.login);
+           if (!status || *status == kMultiStatus) return;
            const std::string answer = fmt::format("PROPFIND: {}", *status);
            look.found(*status == kNotFound
                           ? Text(Msg::lint_login_folder, {answer, webdav_url(service.config, "")})
@@ -113,17 +98,14 @@ const LintRule kServiceRules[] = {
      .severity = LintSeverity::warning,
      .blocks_upgrade = true,
      .title = Msg::lint_maintenance,
-     .why = Msg::lint_maintenance_why,
      .source = "status.php: maintenance",
      .judge =
          [](const ServiceFacts& service, Look& look) {
-           const bool* maintenance = look.need(service.maintenance);
-           if (maintenance != nullptr && *maintenance) look.found("maintenance: true");
+           if (look.need(service.maintenance) == true) look.found("maintenance: true");
          }},
     {.id = "service.durable-uploads",
      .severity = LintSeverity::notice,
      .title = Msg::lint_durable,
-     .why = Msg::lint_durable_why,
      .source = "docs/explanation/findings.md",
      .remedy = "durable-uploads",
      .judge = judge_durable_uploads},
@@ -131,18 +113,16 @@ const LintRule kServiceRules[] = {
      .severity = LintSeverity::warning,
      .forbids = Forbids::unattended_restart,
      .title = Msg::lint_restart_policy,
-     .why = Msg::lint_restart_policy_why,
      .source = "docs/how-to/containers.md",
      .judge = judge_restart_policies},
     {.id = "service.certificate",
      .severity = LintSeverity::error,
      .title = Msg::lint_certificate,
-     .why = Msg::lint_certificate_why,
      .source = "https://letsencrypt.org/docs/integration-guide/#when-to-renew",
      .judge =
          [](const ServiceFacts& service, Look& look) {
-           const int* days = look.need(service.certificate_days);
-           if (days != nullptr && *days < kRenewalDays)
+           const auto days = look.need(service.certificate_days);
+           if (days && *days < kRenewalDays)
              look.about({}).found(
                  {Msg::lint_days_left, {service.config.url, std::to_string(*days)}},
                  curl(service.config));
@@ -150,7 +130,6 @@ const LintRule kServiceRules[] = {
     {.id = "service.plain-text",
      .severity = LintSeverity::warning,
      .title = Msg::lint_http,
-     .why = Msg::lint_http_why,
      .source = "https://www.rfc-editor.org/rfc/rfc7617#section-4",
      .judge =
          [](const ServiceFacts& service, Look& look) {
@@ -162,11 +141,5 @@ const LintRule kServiceRules[] = {
              look.found(url);
          }},
 };
-
-}  // namespace
-
-std::span<const LintRule> service_rules() {
-  return kServiceRules;
-}
 
 }  // namespace ernstfall

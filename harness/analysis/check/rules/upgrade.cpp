@@ -2,10 +2,10 @@
 #include <limits>
 
 #include "harness/analysis/check/rule.h"
-#include "harness/foundation/core/lists.h"
+#include "harness/analysis/check/rules/traefik.h"
+#include "harness/input/kubernetes/objects.h"
 
 namespace ernstfall {
-namespace upgrade_rules {
 namespace {
 
 constexpr VersionNumbers kFirstK3sWithTraefik3{1, 32, 2};
@@ -23,36 +23,36 @@ constexpr const char* kBackUpSqlite =
     "mv k3s.part kubernetes/k3s-$(date +%s).tgz; systemctl start k3s)";
 
 // nullptr: no new Kubernetes was named, or there is no API, which is noted.
-const K8sFacts* api_to_upgrade(const LintFacts& facts, Look& look) {
+const K8sFacts* api_to_upgrade(const ClusterFacts& facts, Look& look) {
   if (!facts.target.kubernetes) return nullptr;
   const K8sFacts* api = facts.k8s_that_answers();
-  if (api == nullptr || (!api->nodes && api->nodes.error().code == Errc::unsupported)) {
+  if (api == nullptr || !api->has("nodes")) {
     look.unknown("no node has a key for the API of Kubernetes");
     return nullptr;
   }
-  look.at(api->node);
-  return look.need(api->nodes) != nullptr ? api : nullptr;
+  return look.at(api->node).knows(api->check_list("nodes")) ? api : nullptr;
 }
 
-void judge_kubernetes_path(const LintFacts& facts, Look& look) {
+void judge_kubernetes_path(const ClusterFacts& facts, Look& look) {
   const K8sFacts* api = api_to_upgrade(facts, look);
   if (api == nullptr) return;
   const TargetVersion& to = facts.target.kubernetes.value();
-  for (const K8sNode& node : *api->nodes) {
-    const auto now = version_numbers(node.version);
+  for (const Json& node : api->items("nodes")) {
+    const std::string version = kubelet_version(node);
+    const auto now = version_numbers(version);
     if (!now) {
-      look.unknown(node.name + ": version " + node.version);
+      look.unknown(look.name_of(node) + ": version " + version);
       continue;
     }
     const std::pair from{(*now)[0], (*now)[1]};
     const std::pair next{from.first, from.second + 1};
     const std::pair wanted{to.numbers[0], to.numbers[1]};
     if (wanted < from)
-      look.found_on(node.name, {Msg::lint_upgrade_older, {node.version, to.text}});
+      look.found_on(look.name_of(node), {Msg::lint_upgrade_older, {version, to.text}});
     else if (wanted > next)
-      look.found_on(node.name,
+      look.found_on(look.name_of(node),
                     {Msg::lint_upgrade_skips,
-                     {node.version, to.text, fmt::format("{}.{}", next.first, next.second)}});
+                     {version, to.text, fmt::format("{}.{}", next.first, next.second)}});
   }
 }
 
@@ -73,7 +73,7 @@ void judge_opencloud_path(const std::string& version, const VersionNumbers& now,
                 {version, to.text, fmt::format("{}.{}", next->first, next->second)}});
 }
 
-void judge_service_path(const LintFacts& facts, Look& look) {
+void judge_service_path(const ClusterFacts& facts, Look& look) {
   if (!facts.target.service) return;
   const ServiceFacts service = facts.service.value_or(ServiceFacts());
   const auto now = version_numbers(service.version);
@@ -88,7 +88,7 @@ void judge_service_path(const LintFacts& facts, Look& look) {
     look.found({Msg::lint_upgrade_skips, {service.version, to.text, std::to_string(next)}});
 }
 
-void judge_search_index(const LintFacts& facts, Look& look) {
+void judge_search_index(const ClusterFacts& facts, Look& look) {
   if (!facts.target.service || !facts.service || facts.service->product != kOpenCloudProduct)
     return;
   const auto now = version_numbers(facts.service->version);
@@ -99,62 +99,66 @@ void judge_search_index(const LintFacts& facts, Look& look) {
     look.found(Msg::lint_upgrade_reindex, kRebuildIndex);
 }
 
-void report_missing_backup(const HostFacts& host, Look& look) {
+void report_missing_backup(const NodeFacts& host, Look& look) {
   look.at(host.node);
-  for (const auto* age : {&host.etcd_snapshot, &host.datastore_backup})
-    if (!*age && age->error().code != Errc::unsupported) return look.unknown(age->error().what);
-  if (host.etcd_snapshot)
+  for (const char* section : {"etcd-snapshot", "datastore-backup"})
+    if (const auto age = backup_age_of(host, section); is_unknown(age))
+      return look.unknown(age.error().what);
+  if (backup_age_of(host, "etcd-snapshot"))
     look.found(Msg::lint_upgrade_no_snapshot,
-               host.kubernetes.value_or("k3s") + " etcd-snapshot save");
+               host.word("kubernetes").value_or("k3s") + " etcd-snapshot save");
   else
-    look.found(Msg::lint_upgrade_no_backup, host.kubernetes == "k3s" ? kBackUpSqlite : "");
+    look.found(Msg::lint_upgrade_no_backup, host.word("kubernetes") == "k3s" ? kBackUpSqlite : "");
 }
 
-void judge_datastore_backup(const LintFacts& facts, Look& look) {
+void judge_datastore_backup(const ClusterFacts& facts, Look& look) {
   const K8sFacts* api = api_to_upgrade(facts, look);
   if (api == nullptr) return;
   // Once a control node has the new version, a backup no longer leads back.
-  for (const K8sNode& node : *api->nodes)
-    if (node.control && version_numbers(node.version) >= facts.target.kubernetes.value().numbers)
+  for (const Json& node : api->items("nodes"))
+    if (is_control_node(node) &&
+        version_numbers(kubelet_version(node)) >= facts.target.kubernetes.value().numbers)
       return;
-  for (const HostFacts& host : facts.hosts)
-    if (host.etcd_snapshot == "0" || host.datastore_backup == "0") return;
-  report_missing_backup(*find_by(facts.hosts, &HostFacts::node, api->node), look);
+  for (const NodeFacts& host : facts.nodes)
+    if (backup_age_of(host, "etcd-snapshot") == "0" ||
+        backup_age_of(host, "datastore-backup") == "0")
+      return;
+  report_missing_backup(*facts.find(api->node), look);
 }
 
-void judge_traefik(const LintFacts& facts, Look& look) {
+void judge_traefik(const ClusterFacts& facts, Look& look) {
   const K8sFacts* api = api_to_upgrade(facts, look);
   if (api == nullptr || facts.target.kubernetes.value().numbers < kFirstK3sWithTraefik3) return;
-  if (const auto* objects = look.need(api->outdated_traefik))
-    for (const std::string& object : *objects) look.found(object);
+  for (const std::string& object :
+       look.each(api->lines("traefik").and_then(outdated_for_traefik_3)))
+    look.found(object);
 }
 
-void judge_signature(const LintFacts& facts, Look& look) {
+void judge_signature(const ClusterFacts& facts, Look& look) {
   for (const DrbdFacts& drbd : facts.drbd) {
-    look.at(drbd.node);
-    const auto* lines = look.need(drbd.signature);
-    if (lines == nullptr || lines->empty() || lines->front().ends_with(" trusted")) continue;
-    const std::string kernel = split(lines->front(), ' ').front();
-    look.found({lines->front().ends_with(" unsigned") ? Msg::lint_upgrade_unsigned
-                                                      : Msg::lint_upgrade_not_enrolled,
+    const Argv lines = look.at(drbd.node).each(drbd.lines("signature"));
+    if (lines.empty() || lines.front().ends_with(" trusted")) continue;
+    const std::string kernel = split(lines.front(), ' ').front();
+    look.found({lines.front().ends_with(" unsigned") ? Msg::lint_upgrade_unsigned
+                                                     : Msg::lint_upgrade_not_enrolled,
                 {kernel}},
                "modinfo -k " + shell_quote_word(kernel) + " -F signer drbd");
   }
 }
 
-const LintRule kRules[] = {
+}  // namespace
+
+const std::vector<LintRule> kUpgradeRules{
     {.id = "upgrade.kubernetes-path",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,
      .title = Msg::lint_upgrade_k8s,
-     .why = Msg::lint_upgrade_k8s_why,
      .source = "https://docs.k3s.io/upgrades/manual",
      .judge = judge_kubernetes_path},
     {.id = "upgrade.service-path",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,
      .title = Msg::lint_upgrade_service,
-     .why = Msg::lint_upgrade_service_why,
      .source =
          "https://github.com/opencloud-eu/docs: Upgrade 9.1.x; Nextcloud's manual: How to upgrade",
      .judge = judge_service_path},
@@ -162,21 +166,18 @@ const LintRule kRules[] = {
      .severity = LintSeverity::notice,
      .blocks_upgrade = true,
      .title = Msg::lint_upgrade_index,
-     .why = Msg::lint_upgrade_index_why,
      .source = "https://github.com/opencloud-eu/docs: Upgrading to OpenCloud 8.x.x",
      .judge = judge_search_index},
     {.id = "upgrade.datastore-backup",
      .severity = LintSeverity::warning,
      .blocks_upgrade = true,
      .title = Msg::lint_upgrade_backup,
-     .why = Msg::lint_upgrade_backup_why,
      .source = "https://docs.k3s.io/upgrades/roll-back",
      .judge = judge_datastore_backup},
     {.id = "upgrade.traefik",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,
      .title = Msg::lint_upgrade_traefik,
-     .why = Msg::lint_upgrade_traefik_why,
      .source = "https://github.com/k3s-io/k3s/issues/12586",
      .judge = judge_traefik},
     {.id = "upgrade.secure-boot",
@@ -184,16 +185,8 @@ const LintRule kRules[] = {
      .blocks_upgrade = true,
      .forbids = Forbids::restart,
      .title = Msg::lint_upgrade_signature,
-     .why = Msg::lint_upgrade_signature_why,
      .source = "https://github.com/LINBIT/drbd/issues/98",
      .judge = judge_signature},
 };
-
-}  // namespace
-}  // namespace upgrade_rules
-
-std::span<const LintRule> upgrade_lint_rules() {
-  return upgrade_rules::kRules;
-}
 
 }  // namespace ernstfall

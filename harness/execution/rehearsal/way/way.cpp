@@ -188,7 +188,7 @@ class PodTrial {
   Result<Text> bring_up() {
     if (pods_.empty() || pods_.front().hop.kind != HopKind::pod)
       return fail_with(Errc::unsupported, Msg::way_no_template);
-    ERNSTFALL_CHECK(api_.answers().text("network-policies"));
+    ERNSTFALL_CHECK(api_.text("network-policies"));
     std::vector<Json> first = test_policies(api_, pods_, site_.mark);
     has_policies_ = !first.empty();
     first.push_back(test_priority_class(site_.mark));
@@ -200,7 +200,7 @@ class PodTrial {
   }
 
   Text policies_not_copied() const {
-    const std::string groups = api_.answers().text("groups").value_or("");
+    const std::string groups = api_.text("groups").value_or("");
     for (const std::string group : {"cilium.io", "projectcalico.org", "policy.networking.k8s.io"})
       if (groups.find(group) != std::string::npos) return {Msg::way_other_policies, {group}};
     for (const TestPod& pod : pods_)

@@ -1,7 +1,7 @@
 // found_state: uses the lists of the user's path, and asks for them only where there is none.
 #include "harness/execution/run/guards/found_state.h"
 
-#include "harness/execution/path/read_path.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/kubernetes/api_lists.h"
 #include "harness/input/kubernetes/as_found.h"
@@ -17,8 +17,8 @@ Status fit_steps_to_found(const NodeSet& nodes, PreflightResult& plan,
     for (const RemoteAction& step : *steps) commands.push_back(step.argv);
   const Argv targets = raised_targets(commands);
   if (targets.empty()) return {};
-  const Answers answers = plan.path.lists ? *plan.path.lists : read_api_lists(nodes, stop);
-  const FoundObjects found = found_objects(ApiLists(answers), cluster, primary_in(plan.state));
+  const ApiLists api(plan.path.lists ? *plan.path.lists : read_api_lists(nodes, stop));
+  const FoundObjects found = found_objects(api, cluster, plan.state.primary());
   if (const Argv unknown = unknown_suspensions(commands, found); !unknown.empty())
     return fail(Errc::refused,
                 "the runbook resumes {}, but the API does not say whether you have suspended that. "

@@ -30,7 +30,7 @@ Status check_window_now(const Cluster& cluster);
 // Whether check_last_copy() has anything to look at.
 bool endangers_copies(const PlannedStep& step);
 // Checks a step that is about to begin against the current state.
-Status check_last_copy(const PlannedStep& step, const ClusterState& state, const Cluster& cluster);
+Status check_last_copy(const PlannedStep& step, const ClusterFacts& state, const Cluster& cluster);
 
 // Why a run in progress must end its fault; empty: it may go on.
 Text stop_condition(const StopConditions& conditions, const LiveBoard& board, TimeNs now);

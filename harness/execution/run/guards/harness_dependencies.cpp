@@ -54,7 +54,7 @@ bool is_out_of_band(const PowerConfig& power) {
 
 class Ways {
  public:
-  Ways(const Cluster& cluster, const ClusterState& state, Standpoint& found)
+  Ways(const Cluster& cluster, const ClusterFacts& state, Standpoint& found)
       : cluster_(cluster), state_(state), found_(found) {}
 
   void add_ssh(const Node& node, const std::string& seen_as) {
@@ -81,8 +81,11 @@ class Ways {
   // Bridges for containers have the same address on every node.
   std::string owner_of(const std::string& address) const {
     std::vector<std::string> owners;
-    for (const auto& [name, node] : state_.nodes)
-      if (contains(node.addresses, address)) owners.push_back(name);
+    for (const NodeFacts& node : state_.nodes)
+      for (const std::string& line : node.known_lines("addresses"))  // of `ip -o addr`
+        if (const Argv words = words_of(line); words.size() > 3 && words[1] != "lo" &&
+                                               words[3].substr(0, words[3].find('/')) == address)
+          add_once(owners, node.node);
     return owners.size() == 1 ? owners.front() : std::string();
   }
 
@@ -103,7 +106,7 @@ class Ways {
   }
 
   const Cluster& cluster_;
-  const ClusterState& state_;
+  const ClusterFacts& state_;
   Standpoint& found_;
 };
 
@@ -121,15 +124,12 @@ bool starves_the_harness(const FaultStep& step, const OwnMachine& machine) {
 }  // namespace
 
 Standpoint find_standpoint(const NodeSet& nodes, const Scenario& scenario,
-                           const ClusterState& state, OwnMachine machine,
+                           const ClusterFacts& state, OwnMachine machine,
                            const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   Standpoint found{std::move(machine), {}, {}};
-  for (const auto& [name, node] : state.nodes) {
-    const auto boot = node.sections.find("boot");
-    if (boot != node.sections.end() && trim(boot->second) == found.machine.boot_id)
-      found.own_nodes.insert(name);
-  }
+  for (const NodeFacts& node : state.nodes)
+    if (node.word("boot") == found.machine.boot_id) found.own_nodes.insert(node.node);
   for (const std::string& node : cluster.guards.harness_needs)
     found.needed[node] = "according to guards.harness_needs";
   const auto any_step = [&scenario](bool FaultReach::*does) {

@@ -36,7 +36,7 @@ struct Standpoint {
   std::map<std::string, std::string> needed;  // node -> what for
 };
 Standpoint find_standpoint(const NodeSet& nodes, const Scenario& scenario,
-                           const ClusterState& state, OwnMachine machine,
+                           const ClusterFacts& state, OwnMachine machine,
                            const std::stop_token& stop);
 
 // Errc::refused, as the guard `own-machine` or `way-to-undo`.

@@ -25,13 +25,11 @@ bool writes_alone(const DrbdNodeState& replica) {
 
 class CopyGuard {
  public:
-  CopyGuard(const PlannedStep& planned, const ClusterState& state, const Cluster& cluster)
+  CopyGuard(const PlannedStep& planned, const ClusterFacts& state, const Cluster& cluster)
       : step_(planned.step), state_(state), cluster_(cluster) {
     for (const FaultPlan& plan : planned.plans) targets_.insert(plan.node);
-    for (const auto& [name, node] : state.nodes) {
-      if (node.drbd) resources_[own_][name] = &*node.drbd;
-      for (const auto& [resource, seen] : node.other_resources) resources_[resource][name] = &seen;
-    }
+    for (const DrbdFacts* one : state.resources())
+      resources_[one->resource][one->node] = &*one->state;
   }
 
   Status check() {
@@ -44,15 +42,15 @@ class CopyGuard {
         return last_copy_of(resource);
       ERNSTFALL_CHECK(check_primary_has_data(resource, replicas));
     }
-    for (const auto& [name, why] : state_.unreachable)
+    for (const auto& [name, why] : state_.unreachable())
       if (reach_.takes_copies && targets_.contains(name))
         return refuse(fmt::format("{} did not say which resources it holds ({})", name, why));
-    for (const auto& [name, node] : state_.nodes)
-      if (reach_.takes_copies && targets_.contains(name) && !node.drbd_unreadable.empty())
+    for (const NodeFacts& node : state_.nodes)
+      if (reach_.takes_copies && targets_.contains(node.node) && is_unknown(node.text("events2")))
         return refuse(
             fmt::format("DRBD is in use on {} but cannot be read, so it may hold the only "
                         "good copy of a resource ({})",
-                        name, node.drbd_unreadable));
+                        node.node, node.text("events2").error().what));
     return {};
   }
 
@@ -127,7 +125,7 @@ class CopyGuard {
   }
 
   const FaultStep& step_;
-  const ClusterState& state_;
+  const ClusterFacts& state_;
   const Cluster& cluster_;
   const FaultReach reach_ = reach_of(step_);
   const std::string own_ = cluster_.drbd ? cluster_.drbd->resource : "";
@@ -142,7 +140,7 @@ bool endangers_copies(const PlannedStep& step) {
   return reach.takes_copies || reach.disturbs_links;
 }
 
-Status check_last_copy(const PlannedStep& step, const ClusterState& state, const Cluster& cluster) {
+Status check_last_copy(const PlannedStep& step, const ClusterFacts& state, const Cluster& cluster) {
   return CopyGuard(step, state, cluster).check();
 }
 

@@ -47,7 +47,7 @@ bool promotes_its_node(const RemoteAction& step) {
 
 // Otherwise the run would end with the service on another node than it began.
 Status check_failback_leads_home(const PreflightResult& plan) {
-  const std::string primary = primary_in(plan.state);
+  const std::string primary = plan.state.primary();
   for (const RemoteAction& step : plan.restore_steps)
     if (!primary.empty() && step.node != primary && promotes_its_node(step))
       return fail(Errc::refused,
@@ -99,7 +99,7 @@ Status fit_runbook_to_faults(const NodeSet& nodes, const Scenario& scenario, Pre
   ERNSTFALL_CHECK(check_failback_leads_home(plan));
   if (scenario.attended) ERNSTFALL_CHECK(fit_failover(cluster, *scenario.attended, plan));
   for (const RemoteAction& step : plan.restore_steps)
-    ERNSTFALL_CHECK(check_failback_script(nodes, step, primary_in(plan.state), stop));
+    ERNSTFALL_CHECK(check_failback_script(nodes, step, plan.state.primary(), stop));
   restore_cordon(cluster, plan);
   return {};
 }

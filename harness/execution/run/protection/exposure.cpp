@@ -18,10 +18,8 @@ using Kind = Exposure::Kind;
 constexpr double kSevereLossPercent = 20;
 constexpr Nanos kSevereDelay = std::chrono::seconds(1);
 
-bool runs_any(const NodeState& node, std::initializer_list<std::string_view> units) {
-  const auto listed = node.sections.find("units");
-  return listed != node.sections.end() &&
-         std::ranges::any_of(split(listed->second, '\n'),
+bool runs_any(const NodeFacts& node, std::initializer_list<std::string_view> units) {
+  return std::ranges::any_of(node.known_lines("units"),
                              [&](const std::string& line) { return starts_with_any(line, units); });
 }
 
@@ -29,11 +27,7 @@ class Exposed {
  public:
   Exposed(const std::string& name, const FaultStep& step, const PreflightResult& plan,
           const Cluster& cluster)
-      : name_(name),
-        node_(plan.state.nodes.at(name)),
-        step_(step),
-        plan_(plan),
-        cluster_(cluster) {}
+      : name_(name), node_(*plan.state.find(name)), step_(step), plan_(plan), cluster_(cluster) {}
 
   Kind by(const FaultPlan& fault) const {
     const bool is_target = fault.node == name_;
@@ -80,17 +74,18 @@ class Exposed {
     return is_attended() || is_reset_on_trouble() || !failover().by.empty();
   }
   bool has_quorum_rule() const {
-    return std::ranges::any_of(node_.drbd_options.values("quorum"),
+    return std::ranges::any_of(options_.values("quorum"),
                                [](const std::string& rule) { return rule != "off"; });
   }
   bool fails_without_quorum() const {
-    return has_quorum_rule() && node_.drbd_options.has("on-no-quorum", "io-error");
+    return has_quorum_rule() && options_.has("on-no-quorum", "io-error");
   }
 
   // DRBD hides the errors of its own disk, unless it was told to pass them on.
   bool breaks_disk() const {
-    const bool is_hidden = node_.drbd && !node_.drbd_options.has("on-io-error", "pass_on") &&
-                           !node_.drbd_options.has("on-io-error", "call-local-io-error");
+    const bool is_hidden = plan_.state.replica(name_) != nullptr &&
+                           !options_.has("on-io-error", "pass_on") &&
+                           !options_.has("on-io-error", "call-local-io-error");
     const std::string device = value("device").text;
     return type_.strain == Strain::disk_errors &&
            !(is_hidden && (device.empty() || device == cluster_.drbd->disk));
@@ -124,7 +119,7 @@ class Exposed {
 
   // Whether a rule such as "majority" or "2" holds only while all of so many are there.
   bool needs_all(std::string_view option, std::size_t count) const {
-    return std::ranges::any_of(node_.drbd_options.values(option), [count](const std::string& rule) {
+    return std::ranges::any_of(options_.values(option), [count](const std::string& rule) {
       return rule == "all" || (rule == "majority" && count <= 2) ||
              parse_number<std::size_t>(rule) >= std::max<std::size_t>(count, 2);
     });
@@ -162,7 +157,8 @@ class Exposed {
   }
 
   const std::string& name_;
-  const NodeState& node_;
+  const NodeFacts& node_;
+  const DrbdOptions options_ = all_drbd_options(node_);
   const FaultStep& step_;
   const FaultType& type_ = *find_fault(step_.fault);
   const PreflightResult& plan_;
@@ -172,23 +168,19 @@ class Exposed {
 }  // namespace
 }  // namespace exposure
 
-bool fences_itself(const NodeState& node) {
+bool fences_itself(const NodeFacts& node) {
   return exposure::runs_any(node, {"sbd.service", "drbd-reactor.service"});
 }
 
-bool holds_data(const std::string& node, const ClusterState& state, const Cluster& cluster) {
+bool holds_data(const std::string& node, const ClusterFacts& state, const Cluster& cluster) {
   if (!cluster.drbd && cluster.find_node(node)->has_role("service")) return true;
-  const auto seen = state.nodes.find(node);
-  if (seen == state.nodes.end()) return false;
-  return (seen->second.drbd && seen->second.drbd->role == "Primary") ||
-         std::ranges::any_of(seen->second.other_resources,
-                             [](const auto& other) { return other.second.role == "Primary"; });
+  return std::ranges::any_of(state.resources(node), &DrbdFacts::is_primary);
 }
 
 std::vector<Exposure> exposures_of(const PlannedStep& planned, const PreflightResult& plan,
                                    const Cluster& cluster) {
   std::vector<Exposure> all;
-  for (const auto& [name, node] : plan.state.nodes) {
+  for (const std::string& name : pluck(plan.state.nodes, &NodeFacts::node)) {
     // A container's writes stay in the page cache of its host.
     if (cluster.find_node(name)->is_in_docker()) continue;
     const exposure::Exposed exposed(name, planned.step, plan, cluster);

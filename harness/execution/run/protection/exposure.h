@@ -28,8 +28,8 @@ struct Exposure {
 std::vector<Exposure> exposures_of(const PlannedStep& planned, const PreflightResult& plan,
                                    const Cluster& cluster);
 // It is a Primary in `state`, or it runs a service that has no DRBD.
-bool holds_data(const std::string& node, const ClusterState& state, const Cluster& cluster);
+bool holds_data(const std::string& node, const ClusterFacts& state, const Cluster& cluster);
 // It has a watchdog that resets it when it hangs or has lost its quorum.
-bool fences_itself(const NodeState& node);
+bool fences_itself(const NodeFacts& node);
 
 }  // namespace ernstfall

@@ -47,8 +47,7 @@ Result<std::int64_t> search(RunContext& run, const std::string& node, std::int64
 }
 
 void search_again(RunContext& run, const std::string& node, FilesAtRisk& files) {
-  const std::string primary =
-      primary_in(observe_replicas(run.nodes, drbd_nodes(run.cluster, {}), {}));
+  const std::string primary = ask_primary(run.nodes, {});
   const auto node_time_s = [&files](SteadyTime at) {
     return files.node_time_s + in_seconds(at - files.searched_at);
   };

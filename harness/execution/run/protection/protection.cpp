@@ -88,9 +88,9 @@ std::vector<Exposure> Protection::exposed_now(const std::stop_token& stop) const
   std::set<std::string> asked;
   for (const Exposure& exposure : exposed)
     if (with_drbd.contains(exposure.node)) asked.insert(exposure.node);
-  const ClusterState now = observe_replicas(run_.nodes, asked, stop);
+  const ClusterFacts now = observe_replicas(run_.nodes, asked, stop);
   std::erase_if(exposed, [&](const Exposure& exposure) {
-    return !now.unreachable.contains(exposure.node) &&
+    return !now.unreachable().contains(exposure.node) &&
            !holds_data(exposure.node, now, run_.cluster);
   });
   return exposed;
@@ -104,7 +104,7 @@ Status Protection::prepare(const std::stop_token& stop) {
     for (const Exposure& exposure : exposed) note_files_at_risk(run_, exposure.node, stop);
     return {};
   }
-  const bool is_first_cut = contains(exposed, &Exposure::node, primary_in(run_.plan.state)) &&
+  const bool is_first_cut = contains(exposed, &Exposure::node, run_.plan.state.primary()) &&
                             !run_.has_cut_a_copy.exchange(true);
   if (is_first_cut && run_.options.rehearser && run_.scenario.writes_to_service()) {
     ERNSTFALL_CHECK(run_.options.rehearser->cut_power_on_copy(run_, planned_, stop));
@@ -132,7 +132,7 @@ Status Protection::secure(Hold& hold, const std::stop_token& stop) {
   run_.injector->apply(hold.id, hold.plan, hold.outcome, {}, stop);
   if (!hold.outcome.confirmed) return protection::cannot_protect(node, hold.outcome.problem);
   // Other nodes may rightly answer, unless this one has the service's only volume.
-  const bool serves_alone = node == primary_in(run_.plan.state);
+  const bool serves_alone = node == run_.plan.state.primary();
   const bool has_page = run_.cluster.has_web_service();
   ServiceProof answers;
   Thread user([&](const std::stop_token& flushed) {

@@ -13,12 +13,10 @@ constexpr Nanos kPressureTaintMax = std::chrono::minutes(10);  // scaled
 // A kubelet looks every ten seconds, so it may taint its node after a short fault has ended.
 constexpr Nanos kAskForTaintsEvery = std::chrono::seconds(15);
 
-std::set<std::string> pressure_taints(const ClusterState& state) {
+std::set<std::string> pressure_taints(const ClusterFacts& state) {
   std::set<std::string> lines;
-  for (const auto& [name, node] : state.nodes)
-    if (node.sections.contains("pressure"))
-      for (const std::string& line : split(node.sections.at("pressure"), '\n'))
-        if (!line.empty()) lines.insert(line);
+  for (const NodeFacts& node : state.nodes)
+    for (const std::string& line : node.known_lines("pressure")) lines.insert(line);
   return lines;
 }
 
@@ -52,10 +50,10 @@ void wait_until_nodes_take_pods(RunContext& run) {
     sleep_until(
         Deadline::after(service_has_no_pod(run) ? std::chrono::seconds(1) : kAskForTaintsEvery),
         {});
-    const ClusterState now = observe_cluster(run.nodes, StateDepth::fingerprint, {});
+    const ClusterFacts now = observe_cluster(run.nodes, StateDepth::fingerprint, {});
     std::set<std::string> taints = pressure_taints(now);
     for (const std::string& earlier : pressure_taints(run.plan.state)) taints.erase(earlier);
-    if (taints.empty() && now.unreachable.empty()) return;
+    if (taints.empty() && now.unreachable().empty()) return;
     if (taints.empty()) continue;
     if (first)
       run.say(fmt::format("{}; waiting for up to {}", *taints.begin(),

@@ -19,14 +19,12 @@ constexpr Nanos kAskAgainMax = std::chrono::seconds(3);
 constexpr Nanos kTellProgressEvery = std::chrono::seconds(30);
 
 // Empty unless all DRBD nodes were observed: an unseen one may be about to come back.
-std::string stand_alone(const ClusterState& state, const Cluster& cluster) {
+std::string stand_alone(const ClusterFacts& state, const Cluster& cluster) {
   std::vector<std::string> alone;
-  for (const std::string& name : drbd_nodes(cluster, {})) {
-    const auto node = state.nodes.find(name);
-    if (node == state.nodes.end() || !node->second.drbd) return {};
-  }
+  for (const std::string& name : drbd_nodes(cluster, {}))
+    if (state.replica(name) == nullptr) return {};
   for (const Node& node : cluster.nodes)
-    if (cluster.runs_drbd(node.name) && state.nodes.at(node.name).drbd->stands_alone())
+    if (cluster.runs_drbd(node.name) && state.replica(node.name)->stands_alone())
       alone.push_back(node.name);
   for (const Cluster& view : cluster.further_resources()) {
     if (!alone.empty()) break;
@@ -42,7 +40,7 @@ struct RunningResyncs {
 };
 
 // Both ends count what is left, so each resource has the largest count of any node.
-RunningResyncs running_resyncs(const ClusterState& state, const Cluster& cluster,
+RunningResyncs running_resyncs(const ClusterFacts& state, const Cluster& cluster,
                                const std::set<std::string>& others) {
   std::map<std::string, std::int64_t> left_kib;
   const auto take = [&left_kib](const std::string& resource, const DrbdNodeState& seen) {
@@ -53,13 +51,11 @@ RunningResyncs running_resyncs(const ClusterState& state, const Cluster& cluster
         kib += volume.out_of_sync_kib.value_or(0);
     left_kib[resource] = std::max(left_kib[resource], kib);
   };
-  for (const auto& [name, node] : state.nodes) {
-    if (node.drbd) take(cluster.drbd->resource, *node.drbd);
-    for (const auto& [resource, seen] : node.other_resources)
-      if (others.contains(resource) ||
-          (cluster.drbd && contains(cluster.drbd->also, &FurtherResource::resource, resource)))
-        take(resource, seen);
-  }
+  for (const DrbdFacts& one : state.drbd) take(one.resource, *one.state);
+  for (const DrbdFacts& one : state.other_drbd)
+    if (others.contains(one.resource) ||
+        (cluster.drbd && contains(cluster.drbd->also, &FurtherResource::resource, one.resource)))
+      take(one.resource, *one.state);
   RunningResyncs running;
   for (const auto& [resource, kib] : left_kib) {
     running.resources.push_back(resource);
@@ -74,7 +70,7 @@ class RedundancyWatch {
       : cluster_(cluster), wait_(wait) {}
 
   // False: the wait is over.
-  bool take(const ClusterState& state) {
+  bool take(const ClusterFacts& state) {
     const RunningResyncs running = running_resyncs(state, cluster_, wait_.other_resources);
     result_.pending = false;
     if (!running.resources.empty()) return follow(running);
@@ -107,7 +103,7 @@ class RedundancyWatch {
     return wait_.during_long_resync();
   }
 
-  bool gave_up_connecting(const ClusterState& state) {
+  bool gave_up_connecting(const ClusterFacts& state) {
     const std::string alone = stand_alone(state, cluster_);
     if (alone.empty())
       alone_until_.reset();
@@ -175,7 +171,7 @@ Redundancy wait_until_redundant(const NodeSet& nodes, const RedundancyWait& wait
   RedundancyWatch watch(nodes.cluster(), wait);
   for (bool first = true;; first = false) {
     const SteadyTime asked_at = steady_now();
-    const ClusterState state = observe_replicas(nodes, names, stop);
+    const ClusterFacts state = observe_replicas(nodes, names, stop);
     // A node that answers slowly is busy with what we wait for.
     const Nanos took = steady_now() - asked_at;
     // An interrupted look knows less than the one before.

@@ -18,11 +18,6 @@ namespace {
 
 constexpr Nanos kLookAgain = std::chrono::milliseconds(500);
 
-const DrbdNodeState* replica_on(const ClusterState& state, const std::string& name) {
-  const auto node = state.nodes.find(name);
-  return node == state.nodes.end() || !node->second.drbd ? nullptr : &*node->second.drbd;
-}
-
 tl::unexpected<Error> not_current(const std::string& node, const DrbdNodeState* replica) {
   return fail_with(
       Errc::refused,
@@ -41,28 +36,28 @@ std::string former_primary(const nlohmann::json& before) {
 }
 
 // DRBD 8.4 calls a disconnected copy UpToDate however much the Primary has written since.
-Status check_may_return(const ClusterState& state, const std::string& home) {
-  const DrbdNodeState* replica = replica_on(state, home);
+Status check_may_return(const ClusterFacts& state, const std::string& home) {
+  const DrbdNodeState* replica = state.replica(home);
   if (replica == nullptr || !(replica->up_to_date() || replica->diskless_on_purpose()))
     return not_current(home, replica);
-  const std::string primary = primary_in(state);
+  const std::string primary = state.primary();
   if (primary == home) return {};
   const bool follows = std::ranges::any_of(
       replica->connections, [](const auto& peer) { return peer.second.peer_role == "Primary"; });
-  if (follows || (primary.empty() && state.unreachable.empty())) return {};
+  if (follows || (primary.empty() && state.unreachable().empty())) return {};
   return not_current(home, replica);
 }
 
-Status check_all_may_return(const Cluster& cluster, const ClusterState& state,
+Status check_all_may_return(const Cluster& cluster, const ClusterFacts& state,
                             const std::string& home) {
   for (const Cluster& view : cluster.each_resource())
     ERNSTFALL_CHECK(check_may_return(seen_for(view, state), home));
   return {};
 }
 
-bool holds_all(const Cluster& cluster, const ClusterState& state, const std::string& node) {
+bool holds_all(const Cluster& cluster, const ClusterFacts& state, const std::string& node) {
   return std::ranges::all_of(cluster.each_resource(), [&](const Cluster& view) {
-    return primary_in(seen_for(view, state)) == node;
+    return seen_for(view, state).primary() == node;
   });
 }
 
@@ -93,7 +88,7 @@ Status return_step_by_step(const NodeSet& nodes, const UndoEntry& entry, std::st
     return fail_with(Errc::refused, Text(Msg::end_no_way_back, {trouble}));
   for (const Action& action : entry.undo) {
     for (const Deadline deadline = Deadline::after(patience); !home.empty();) {
-      const ClusterState state = observe_replicas(nodes, members, {});
+      const ClusterFacts state = observe_replicas(nodes, members, {});
       Status allowed = check_all_may_return(nodes.cluster(), state, home);
       // From here on, the remaining steps only bring users to the good copy.
       if (allowed && holds_all(nodes.cluster(), state, home)) home.clear();
@@ -116,7 +111,7 @@ bool has_mounted(const nlohmann::json& state, const std::string& node, const std
 
 // A service that starts without its volume would serve an empty folder.
 Status check_mounted(const Cluster& cluster, const nlohmann::json& before,
-                     const ClusterState& state, const std::string& primary) {
+                     const ClusterFacts& state, const std::string& primary) {
   const std::string home = former_primary(before);
   const nlohmann::json now = state_to_json(state);
   for (const Cluster& view : cluster.each_resource()) {
@@ -234,11 +229,11 @@ Status check_failover(const NodeSet& nodes, const std::vector<RemoteAction>& ste
     return disk == "UpToDate" || volume.second.client == true ||
            (drbd_decides && disk == "Consistent");
   };
-  const ClusterState all = observe_replicas(nodes, standbys, stop);
+  const ClusterFacts all = observe_replicas(nodes, standbys, stop);
   for (const Cluster& view : nodes.cluster().each_resource()) {
-    const ClusterState state = seen_for(view, all);
+    const ClusterFacts state = seen_for(view, all);
     for (const std::string& node : standbys) {
-      const DrbdNodeState* replica = replica_on(state, node);
+      const DrbdNodeState* replica = state.replica(node);
       if (replica == nullptr || !replica->observed() ||
           !std::ranges::all_of(replica->volumes, is_good))
         return not_current(node + resource_suffix(*view.drbd), replica);
@@ -271,8 +266,8 @@ Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const Journa
                                               const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   if (!cluster.drbd) return repair_on(cluster, {}, run.found);
-  const ClusterState state = observe_cluster(nodes, StateDepth::proof, stop);
-  const std::string primary = primary_in(state);
+  const ClusterFacts state = observe_cluster(nodes, StateDepth::proof, stop);
+  const std::string primary = state.primary();
   if (primary.empty()) return fail_with(Errc::refused, Msg::end_no_primary);
   ERNSTFALL_CHECK(check_all_may_return(cluster, state, primary));
   const Status mounted = check_mounted(cluster, run.before(), state, primary);

@@ -19,8 +19,7 @@ std::optional<FaultPlan> plan_steering(const NodeSet& nodes, bool only_if_strand
   if (!cluster.serves_from_pods() || !cluster.drbd || cluster.drbd->mount.empty())
     return std::nullopt;
   const auto soon = [&cluster] { return Deadline::after(cluster.scaled(kSteeringStepMax)); };
-  const Node* home =
-      cluster.find_node(primary_in(observe_replicas(nodes, drbd_nodes(cluster, {}), stop)));
+  const Node* home = cluster.find_node(ask_primary(nodes, stop));
   if (home == nullptr ||
       !exec_ok(*nodes.remote(home->name), {"findmnt", cluster.drbd->mount}, soon(), stop))
     return std::nullopt;

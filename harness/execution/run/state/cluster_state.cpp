@@ -6,10 +6,9 @@
 
 #include "embedded/run.h"
 #include "harness/execution/run/state/footprint.h"
-#include "harness/execution/run/state/state_script.h"
 #include "harness/foundation/core/json.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
-#include "harness/foundation/core/threads.h"
 #include "harness/foundation/core/units.h"
 
 namespace ernstfall {
@@ -23,121 +22,70 @@ constexpr Nanos kWriteMax = std::chrono::seconds(5);         // scaled
 // Scaled, and longer than state.sh waits for Kubernetes, or a silent API would look like a slow node.
 constexpr Nanos kAskAllMax = std::chrono::seconds(30);
 
-// Without counters and replication states: an online verify changes nothing that matters here.
-std::string other_resource_line(const std::string& name, const DrbdNodeState& state) {
-  const bool connected = std::ranges::all_of(
-      state.connections, [](const auto& peer) { return peer.second.connection == "Connected"; });
-  const bool has_data = state.up_to_date() || state.diskless_on_purpose();
-  return fmt::format("{} {} {}\n", name, state.role,
-                     !has_data   ? "not-UpToDate"
-                     : connected ? kHealthyResource
-                                 : "disconnected");
+// The sections that tell a version, each with its name in reports.
+constexpr std::array<std::pair<const char*, const char*>, 7> kVersionSections{
+    {{"kernel", "kernel"},
+     {"drbd-version", "drbd"},
+     {"os", "os"},
+     {"drbd-utils", "drbd-utils"},
+     {"k3s", "k3s"},
+     {"kubernetes-version", "kubernetes"},
+     {"virtualization", "virtualization"}}};
+
+// Versions, what belongs to the current run, and what only the guards and the price need.
+bool is_never_residue(const std::string& section) {
+  return contains(
+             kVersionSections, [](const auto& one) { return one.first; }, section) ||
+         contains(Argv{"canaries", "lock", "events2", "all-drbd-options", "addresses"}, section);
 }
 
-// `resource` is empty on a node that does not run the one of the cluster file.
-void take_replicas(NodeState& state, const std::string& resource) {
-  const auto dump = state.sections.extract("events2");
-  std::string& others = state.sections["other-drbd"];
-  if (dump.empty()) return;
-  auto resources = parse_events2_resources(dump.mapped());
-  if (!resources) {
-    state.drbd_unreadable = resources.error().what;
-    if (!resource.empty()) state.sections["drbd"] = "not readable: " + state.drbd_unreadable + "\n";
-    return;
-  }
-  if (!resource.empty()) {
-    state.drbd = std::move((*resources)[resource]);
-    state.sections["drbd"] = state.drbd->summary() + "\n";
-    resources->erase(resource);
-  }
-  state.other_resources = std::move(*resources);
-  for (const auto& [name, other] : state.other_resources)
-    others += other_resource_line(name, other);
-}
-
-// Guards and the price need these; they are neither compared nor stored.
-void take_surroundings(NodeState& state) {
-  if (const auto shown = state.sections.extract("all-drbd-options"))
-    state.drbd_options = parse_drbd_options(shown.mapped()).value_or(DrbdOptions());
-  const auto listed = state.sections.extract("addresses");
-  if (listed.empty()) return;
-  for (const std::string& line : split(listed.mapped(), '\n'))
-    if (const std::vector<std::string> words = words_of(line); words.size() > 3 && words[1] != "lo")
-      state.addresses.push_back(words[3].substr(0, words[3].find('/')));
-}
-
-NodeState parse_sections(const std::string& out, const std::string& resource) {
-  NodeState state;
-  state.sections = state_sections(out);
-  state.kernel = trim(state.sections["kernel"]);
-  state.drbd_version = trim(state.sections["drbd-version"]);
-  state.sections.erase("kernel");
-  state.sections.erase("drbd-version");
-  // Belongs to the current run, so it is not residue of a fault.
-  state.canaries = trim(state.sections["canaries"]);
-  state.sections.erase("canaries");
-  state.lock_owner = trim(state.sections["lock"]);
-  state.sections.erase("lock");
-  // Versions are not residue.
-  for (const char* name : {"os", "drbd-utils", "k3s", "kubernetes-version", "virtualization"}) {
-    const auto told = state.sections.find(name);
-    if (told == state.sections.end()) continue;
-    if (const std::string version(trim(told->second)); !version.empty())
-      state.versions[name == std::string_view("kubernetes-version") ? "kubernetes" : name] =
-          version;
-    state.sections.erase(told);
-  }
-  take_replicas(state, resource);
-  take_surroundings(state);
-  return state;
-}
-
-ClusterState observe_nodes(const NodeSet& nodes, const std::vector<std::string>& names,
+ClusterFacts observe_nodes(const NodeSet& nodes, const std::set<std::string>& names,
                            StateDepth depth, Deadline deadline, const std::stop_token& stop) {
-  ClusterState state;
-  Mutex mutex;
+  constexpr std::array kDepths{"replicas", "writes", "health", "fingerprint", "proof"};
   const Cluster& cluster = nodes.cluster();
   const auto write_seconds =
       std::chrono::duration_cast<std::chrono::seconds>(cluster.scaled(kWriteMax)).count();
-  in_parallel(names, [&](const std::string& name) {
-    const std::string resource = cluster.runs_drbd(name) ? cluster.drbd->resource : "";
+  const auto resource_on = [&cluster](const std::string& name) {
+    return cluster.runs_drbd(name) ? cluster.drbd->resource : "";
+  };
+  const Argv sorted(names.begin(), names.end());
+  const auto printed = in_parallel(sorted, [&](const std::string& name) -> Result<std::string> {
     RemoteCommand command;
-    command.argv = {"sh", "-s", std::string(depth_name(depth)), resource,
+    command.argv = {"sh", "-s", kDepths.at(static_cast<std::size_t>(depth)), resource_on(name),
                     std::to_string(write_seconds)};
     command.stdin_text = with_time_scale(embedded::state_state_sh, cluster.time_scale);
     const auto result = nodes.remote(name)->exec(command, deadline, stop);
-    const std::lock_guard lock(mutex);
     // The fingerprint is taken before any fault, so none explains the delay.
     if (!result && result.error().code == Errc::timeout && depth == StateDepth::fingerprint)
-      state.unreachable[name] = std::string("did not report its state in time") + kIfOnlySlow;
-    else if (!result)
-      state.unreachable[name] = result.error().what;
-    else if (!result->ok())
-      state.unreachable[name] = "its state cannot be read: " + result->summary();
-    else
-      state.nodes[name] = parse_sections(result->out, resource);
+      return fail(Errc::timeout, "did not report its state in time{}", kIfOnlySlow);
+    ERNSTFALL_CHECK(result);
+    if (!result->ok()) return fail(Errc::io, "its state cannot be read: {}", result->summary());
+    return result->out;
   });
+  ClusterFacts state{cluster};
+  for (std::size_t i = 0; i < sorted.size(); ++i)
+    add_node_state(state, sorted[i], resource_on(sorted[i]), printed[i]);
   return state;
 }
 
 }  // namespace
 
-ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline deadline,
+ClusterFacts observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline deadline,
                              const std::stop_token& stop) {
-  std::vector<std::string> names;
+  std::set<std::string> names;
   for (const Node& node : nodes.cluster().nodes)
     if (depth != StateDepth::replicas || nodes.cluster().runs_drbd(node.name))
-      names.push_back(node.name);
+      names.insert(node.name);
   return observe_nodes(nodes, names, depth, deadline, stop);
 }
 
-ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, const std::stop_token& stop) {
+ClusterFacts observe_cluster(const NodeSet& nodes, StateDepth depth, const std::stop_token& stop) {
   return observe_cluster(nodes, depth, Deadline::after(nodes.cluster().scaled(kAskAllMax)), stop);
 }
 
-ClusterState observe_replicas(const NodeSet& nodes, const std::set<std::string>& names,
+ClusterFacts observe_replicas(const NodeSet& nodes, const std::set<std::string>& names,
                               const std::stop_token& stop) {
-  return observe_nodes(nodes, {names.begin(), names.end()}, StateDepth::replicas,
+  return observe_nodes(nodes, names, StateDepth::replicas,
                        Deadline::after(nodes.cluster().scaled(kAskReplicasMax)), stop);
 }
 
@@ -150,30 +98,33 @@ std::set<std::string> drbd_nodes(const Cluster& cluster, const json& state) {
   return names;
 }
 
-std::string primary_in(const ClusterState& state) {
-  std::vector<std::string> primaries;
-  for (const auto& [name, node] : state.nodes)
-    if (node.drbd && node.drbd->role == "Primary") primaries.push_back(name);
-  return primaries.size() == 1 ? primaries.front() : std::string();
+std::string ask_primary(const NodeSet& nodes, const std::stop_token& stop) {
+  return observe_replicas(nodes, drbd_nodes(nodes.cluster(), {}), stop).primary();
 }
 
-ClusterState seen_for(const Cluster& view, ClusterState state) {
+ClusterFacts seen_for(const Cluster& view, ClusterFacts state) {
   if (!view.drbd || !view.drbd->is_further) return state;
-  for (auto& [name, node] : state.nodes)
-    if (node.drbd) node.drbd = node.other_resources[view.drbd->resource];
+  for (DrbdFacts& member : state.drbd) {
+    member.state = DrbdNodeState();
+    for (const DrbdFacts& other : state.other_drbd)
+      if (other.node == member.node && other.resource == view.drbd->resource)
+        member.state = other.state;
+  }
   return state;
 }
 
-std::string redundancy_trouble(const ClusterState& state, const Cluster& cluster) {
+std::string why_unseen(const ClusterFacts& state, const std::string& name) {
+  const NodeFacts* node = state.find(name);
+  return node == nullptr ? "not observed" : node->whole ? "" : node->whole.error().what;
+}
+
+std::string redundancy_trouble(const ClusterFacts& state, const Cluster& cluster) {
   if (!cluster.drbd) return {};
   for (const std::string& name : cluster.drbd->nodes) {
-    const auto node = state.nodes.find(name);
-    if (node == state.nodes.end()) {
-      const auto why = state.unreachable.find(name);
-      return name + ": " + (why == state.unreachable.end() ? "not observed" : why->second);
-    }
-    if (!node->second.drbd) return name + ": DRBD's state cannot be read";
-    if (!node->second.drbd->fully_redundant()) return name + ": " + node->second.drbd->summary();
+    if (const std::string why = why_unseen(state, name); !why.empty()) return name + ": " + why;
+    const DrbdNodeState* replica = state.replica(name);
+    if (replica == nullptr) return name + ": DRBD's state cannot be read";
+    if (!replica->fully_redundant()) return name + ": " + replica->summary();
   }
   for (const Cluster& view : cluster.further_resources())
     if (const std::string trouble = redundancy_trouble(seen_for(view, state), view);
@@ -182,28 +133,28 @@ std::string redundancy_trouble(const ClusterState& state, const Cluster& cluster
   return {};
 }
 
-std::map<std::string, std::string> versions_of(const ClusterState& state) {
+std::map<std::string, std::string> versions_of(const ClusterFacts& state) {
   std::map<std::string, std::string> versions;
-  for (const auto& [name, node] : state.nodes) {
-    versions["kernel@" + name] = node.kernel;
-    if (!node.drbd_version.empty()) versions["drbd@" + name] = node.drbd_version;
-    for (const auto& [what, version] : node.versions) versions[what + "@" + name] = version;
-  }
+  for (const NodeFacts& node : state.nodes)
+    for (const auto& [section, what] : kVersionSections)
+      if (const std::string version = node.word(section).value_or(""); !version.empty())
+        versions[fmt::format("{}@{}", what, node.node)] = version;
   return versions;
 }
 
 Result<std::map<std::string, std::string>> ask_versions(const NodeSet& nodes,
                                                         const std::stop_token& stop) {
-  const ClusterState state = observe_cluster(nodes, StateDepth::fingerprint, stop);
-  if (!state.unreachable.empty())
-    return fail(Errc::unreachable, "{}: {}", state.unreachable.begin()->first,
-                state.unreachable.begin()->second);
+  const ClusterFacts state = observe_cluster(nodes, StateDepth::fingerprint, stop);
+  for (const NodeFacts& node : state.nodes)
+    if (!node.whole) return fail(Errc::unreachable, "{}: {}", node.node, node.whole.error().what);
   return versions_of(state);
 }
 
-json state_to_json(const ClusterState& state) {
+json state_to_json(const ClusterFacts& state) {
   json nodes = json::object();
-  for (const auto& [name, node] : state.nodes) nodes[name] = node.sections;
+  for (const NodeFacts& node : state.nodes)
+    for (const auto& [section, text] : node.sections)
+      if (text && !is_never_residue(section)) nodes[node.node][section] = *text;
   return nodes;
 }
 
@@ -214,7 +165,7 @@ std::vector<StateDifference> wait_until_same(const NodeSet& nodes, const json& b
   constexpr Nanos kBetweenLooks = std::chrono::seconds(3);
   bool said = false;
   for (int without_hope = 0;;) {
-    const ClusterState now = observe_cluster(nodes, StateDepth::proof, stop);
+    const ClusterFacts now = observe_cluster(nodes, StateDepth::proof, stop);
     std::vector<StateDifference> all = state_differences(before, now, &footprint);
     std::vector<StateDifference> ours = all;
     std::erase_if(ours, [](const StateDifference& one) { return !one.ours; });

@@ -10,7 +10,6 @@
 
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/execution/run/state/footprint.h"
-#include "harness/execution/run/state/state_script.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
@@ -191,16 +190,12 @@ std::string item_name(const std::string& section, const std::string& line) {
 // Sorts the changes of one node into ours and other people's.
 class NodeComparison {
  public:
-  NodeComparison(std::string name, const nlohmann::json& before, const NodeState& now,
+  NodeComparison(std::string name, const nlohmann::json& before, const nlohmann::json& now,
                  const Footprint* footprint)
       : name_(std::move(name)), footprint_(footprint) {
-    const auto now_in = [&now](const char* section) {
-      const auto found = now.sections.find(section);
-      return found == now.sections.end() ? std::string() : found->second;
-    };
     const std::string boot = json_text_at(before, {"boot"});
-    restarted_ = !boot.empty() && boot != now_in("boot");
-    jobs_ = split(json_text_at(before, {"jobs"}) + now_in("jobs"), '\n');
+    restarted_ = !boot.empty() && boot != json_text_at(now, {"boot"});
+    jobs_ = split(json_text_at(before, {"jobs"}) + json_text_at(now, {"jobs"}), '\n');
     for (const std::string& line : split(json_text_at(before, {"units"}), '\n'))
       running_.insert(first_word(line));
   }
@@ -279,19 +274,17 @@ std::vector<std::string> comparable_lines(std::string_view section, std::string_
 }
 
 std::vector<StateDifference> state_differences(const nlohmann::json& before,
-                                               const ClusterState& now,
+                                               const ClusterFacts& now,
                                                const Footprint* footprint) {
   std::vector<StateDifference> differences;
+  const nlohmann::json today = state_to_json(now);
   for (const auto& [name, sections] : before.items()) {
-    const auto node = now.nodes.find(name);
-    if (node == now.nodes.end()) {
-      const auto why = now.unreachable.find(name);
-      differences.push_back(
-          {name, "", "", why == now.unreachable.end() ? "not observed" : why->second});
+    if (!today.contains(name)) {
+      differences.push_back({name, "", "", why_unseen(now, name)});
       continue;
     }
-    const NodeComparison comparison(name, sections, node->second, footprint);
-    for (const auto& [section, text] : node->second.sections) {
+    const NodeComparison comparison(name, sections, today[name], footprint);
+    for (const auto& [section, text] : today[name].items()) {
       if (section == "boot" || section == "jobs") continue;
       const auto stored = sections.find(section);
       // A journal of an older version may not know a section that we do. But no run begins on a
@@ -299,7 +292,7 @@ std::vector<StateDifference> state_differences(const nlohmann::json& before,
       if (stored == sections.end() && section != kinds::kRefusedWrites) continue;
       Lines was = comparable_lines(
           section, stored == sections.end() ? std::string() : stored->get<std::string>());
-      Lines is = comparable_lines(section, text);
+      Lines is = comparable_lines(section, text.get<std::string>());
       if (section == "units") leave_out_starting(was, is);
       comparison.compare(section, was, is, differences);
     }

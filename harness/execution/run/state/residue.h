@@ -13,7 +13,7 @@
 
 namespace ernstfall {
 
-struct ClusterState;
+struct ClusterFacts;
 class Footprint;
 
 struct StateDifference {
@@ -31,7 +31,7 @@ struct StateDifference {
 
 // `before` comes from state_to_json(). Without a footprint, every difference is ours.
 std::vector<StateDifference> state_differences(const nlohmann::json& before,
-                                               const ClusterState& now,
+                                               const ClusterFacts& now,
                                                const Footprint* footprint = nullptr);
 
 // The relevant lines of one section, sorted; each nftables rule includes its table and chain.

@@ -1,18 +1,18 @@
 // state_script: parses the sections that state.sh prints.
-#include "harness/execution/run/state/state_script.h"
-
 #include <algorithm>
 #include <set>
 
+#include "harness/execution/run/state/cluster_state.h"
+#include "harness/execution/run/state/footprint.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 namespace {
 
-using Sections = std::map<std::string, std::string>;
+using Sections = decltype(NodeFacts::sections);
 
 void add(Sections& sections, const std::string& name, std::string_view line) {
-  sections[name].append(line).append("\n");
+  sections[name]->append(line).append("\n");
 }
 
 bool is_own_table(const std::vector<std::string>& words) {
@@ -103,40 +103,56 @@ void add_line(Sections& sections, const std::string& section, const std::string&
   }
 }
 
-}  // namespace
-
-std::string_view depth_name(StateDepth depth) {
-  switch (depth) {
-    case StateDepth::replicas:
-      return "replicas";
-    case StateDepth::writes:
-      return "writes";
-    case StateDepth::health:
-      return "health";
-    case StateDepth::fingerprint:
-      return "fingerprint";
-    case StateDepth::proof:
-      return "proof";
-  }
-  return "health";
+// Without counters and replication states: an online verify changes nothing that matters here.
+std::string other_resource_line(const std::string& name, const DrbdNodeState& state) {
+  const bool connected = std::ranges::all_of(
+      state.connections, [](const auto& peer) { return peer.second.connection == "Connected"; });
+  const bool has_data = state.up_to_date() || state.diskless_on_purpose();
+  return fmt::format("{} {} {}\n", name, state.role,
+                     !has_data   ? "not-UpToDate"
+                     : connected ? kHealthyResource
+                                 : "disconnected");
 }
 
-std::map<std::string, std::string> state_sections(const std::string& answer) {
-  Sections sections;
-  std::string section;
-  for (const std::string& line : split(answer, '\n')) {
-    if (line.starts_with("== ")) {
-      section = line.substr(3);
-      // An empty section is compared; one that was not requested is not.
-      if (!is_raw(section)) sections[section];
-    } else if (!section.empty() && !line.empty()) {
-      add_line(sections, section, line);
-    }
+void add_replicas(ClusterFacts& state, NodeFacts& node, const std::string& resource) {
+  node.sections["other-drbd"];
+  if (!node.has("events2")) return;
+  auto resources = node.text("events2").and_then(parse_events2_resources);
+  if (!resources) {
+    node.sections["events2"] = fail(Errc::protocol, "{}", resources.error().what);
+    if (!resource.empty()) add(node.sections, "drbd", "not readable: " + resources.error().what);
+    return;
   }
-  for (const char* name : {"marks", "canaries"})
-    if (const auto found = sections.find(name); found != sections.end())
-      found->second = once_each(found->second);
-  return sections;
+  if (!resource.empty()) add(node.sections, "drbd", (*resources)[resource].summary());
+  for (const auto& [name, seen] : *resources) {
+    DrbdFacts& one = (name == resource ? state.drbd : state.other_drbd).emplace_back();
+    one.node = node.node;
+    one.resource = name;
+    one.state = seen;
+    if (name != resource) node.sections["other-drbd"]->append(other_resource_line(name, seen));
+  }
+}
+
+}  // namespace
+
+void add_node_state(ClusterFacts& state, const std::string& name, const std::string& resource,
+                    const Result<std::string>& printed) {
+  NodeFacts& node = state.nodes.emplace_back(
+      name, printed.map([](const std::string& out) { return out + "\n== end"; }));
+  if (!printed) return;
+  for (const auto& [section, text] : std::exchange(node.sections, {})) {
+    // An empty section is compared; one that was not requested is not.
+    if (!is_raw(section)) node.sections[section];
+    for (const std::string& line : split(text.value_or(""), '\n'))
+      if (!line.empty()) add_line(node.sections, section, line);
+  }
+  for (const char* section : {"marks", "canaries"})
+    if (node.has(section)) node.sections[section] = once_each(*node.text(section));
+  add_replicas(state, node, resource);
+}
+
+DrbdOptions all_drbd_options(const NodeFacts& node) {
+  return node.text("all-drbd-options").and_then(parse_drbd_options).value_or(DrbdOptions());
 }
 
 }  // namespace ernstfall

@@ -18,11 +18,7 @@ constexpr Nanos kAskRolesMax = std::chrono::seconds(20);  // scaled
 
 Result<std::vector<std::string>> drbd_primary(const NodeSet& nodes, const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
-  const ClusterState state = observe_cluster(nodes, StateDepth::replicas,
-                                             Deadline::after(cluster.scaled(kAskRolesMax)), stop);
-  std::vector<std::string> primaries;
-  for (const auto& [name, node] : state.nodes)
-    if (node.drbd && node.drbd->role == "Primary") primaries.push_back(name);
+  const Argv primaries = observe_replicas(nodes, drbd_nodes(cluster, {}), stop).primaries();
   if (primaries.size() == 1) return primaries;
   return fail(Errc::unreachable, "drbd-primary: {} Primary of resource {} now",
               primaries.empty() ? std::string("no node is") : join(primaries, " and ") + " are",

@@ -87,8 +87,8 @@ std::vector<ClusterTimeout> cluster_timeouts(const PreflightResult& plan,
                                              const std::vector<std::string>& said) {
   using namespace timeouts;
   Timeouts all;
-  for (const auto& [name, node] : plan.state.nodes)
-    if (node.drbd) add_drbd(all, node.drbd_options);
+  for (const NodeFacts& node : plan.state.nodes)
+    if (plan.state.replica(node.node) != nullptr) add_drbd(all, all_drbd_options(node));
   for (const std::string& of_node : said) add_said(all, of_node);
   if (!plan.kubernetes_nodes().empty()) {
     const KubernetesWaits waits = kubernetes_waits(plan.settings);

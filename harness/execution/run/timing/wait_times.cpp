@@ -21,11 +21,6 @@ constexpr Nanos kManagerNeeds = seconds(60);
 // A service that is about to recover by itself would only be set back by a repair.
 constexpr Nanos kRepairAfterLeast = seconds(30);
 
-std::string section_of(const NodeState& node, const std::string& name) {
-  const auto found = node.sections.find(name);
-  return found == node.sections.end() ? "" : found->second;
-}
-
 // The largest number that follows `name` in `text`.
 std::optional<int> number_after(const std::string& text, std::string_view name) {
   std::optional<int> largest;
@@ -38,10 +33,10 @@ std::optional<int> number_after(const std::string& text, std::string_view name) 
   return largest;
 }
 
-std::string manager_in(const ClusterState& state, const Cluster& cluster) {
-  for (const auto& [name, node] : state.nodes) {
-    if (!cluster.runs_drbd(name)) continue;
-    for (const std::string& line : split(section_of(node, "units"), '\n'))
+std::string manager_in(const ClusterFacts& state, const Cluster& cluster) {
+  for (const NodeFacts& node : state.nodes) {
+    if (!cluster.runs_drbd(node.node)) continue;
+    for (const std::string& line : node.known_lines("units"))
       for (const DrbdManager& manager : kDrbdManagers)
         if (line.starts_with(fmt::format("{} ", manager.unit))) return std::string(manager.name);
   }
@@ -79,14 +74,14 @@ Nanos page_cache_time(const std::string& settings) {
 }
 
 Nanos page_cache_time(const PreflightResult& plan) {
-  std::set<std::string> names{primary_in(plan.state)};
+  std::set<std::string> names{plan.state.primary()};
   for (const PlannedStep& step : plan.faults)
     for (const FaultPlan& fault : step.plans) names.insert(fault.node);
   Nanos longest{};
-  for (const auto& [name, node] : plan.state.nodes)
-    if (names.contains(name))
-      longest = std::max(longest, page_cache_time(patience::section_of(node, "sysctls") + "\n" +
-                                                  patience::section_of(node, "mounts")));
+  for (const NodeFacts& node : plan.state.nodes)
+    if (names.contains(node.node))
+      longest = std::max(longest, page_cache_time(node.text("sysctls").value_or("") + "\n" +
+                                                  node.text("mounts").value_or("")));
   return longest;
 }
 

@@ -22,7 +22,7 @@ class BootFlaws : public ::testing::Test {
                                           " initrd /initrd.img-6.1.0-9\n}\n");
   }
   std::string flaws() const {
-    return root.said("harness/analysis/check/next_boot.sh", "boot_flaws");
+    return root.said("harness/execution/facts/next_boot.sh", "boot_flaws");
   }
 
   testing_support::FakeRoot root;
@@ -102,7 +102,7 @@ class DrbdAtBoot : public ::testing::Test {
     root.write("/etc/systemd/system/multi-user.target.wants/" + unit, "Description=DRBD");
   }
   std::string missing() const {
-    return root.said("harness/analysis/check/boot.sh", "disabled_drbd_units");
+    return root.said("harness/execution/facts/boot.sh", "disabled_drbd_units");
   }
 
   testing_support::FakeRoot root;
@@ -125,7 +125,7 @@ TEST_F(DrbdAtBoot, NeedsATargetForEachResource) {
 
 TEST(Watchdogs, AreToldApartFromTheAlarmOfAmt) {
   testing_support::FakeRoot root;
-  const auto listed = [&root] { return root.said("harness/analysis/check/boot.sh", "watchdogs"); };
+  const auto listed = [&root] { return root.said("harness/execution/facts/boot.sh", "watchdogs"); };
   EXPECT_EQ(listed(), "");
   root.write("/dev/watchdog", "");
   EXPECT_EQ(listed(), "unread\n");

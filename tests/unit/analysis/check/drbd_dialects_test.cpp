@@ -2,8 +2,8 @@
 // told to paste is not overwritten by who looks after the resource.
 #include <gmock/gmock.h>
 
-#include "harness/analysis/check/drbd_advice.h"
 #include "harness/analysis/check/lint.h"
+#include "harness/analysis/check/rules/drbd_advice.h"
 
 namespace ernstfall {
 namespace {
@@ -40,11 +40,11 @@ std::string answers(const std::string& file, const char* version = "9.2.12") {
 }
 
 struct TwoNodes {
-  LintFacts facts;
+  ClusterFacts facts;
   TwoNodes(const std::string& a, const std::string& b) {
     facts.cluster.drbd = DrbdConfig{"r0", {"a", "b"}};
     for (const auto& [node, said] : {std::pair("a", a), std::pair("b", b)})
-      facts.drbd.push_back(drbd_facts(node, *facts.cluster.drbd, Answers(std::string_view(said))));
+      facts.drbd.push_back(drbd_facts({node, said}, *facts.cluster.drbd));
   }
   LintOutcome ask(const char* rule) const { return lint(facts, {{rule}, false}).outcomes.front(); }
 };
@@ -86,12 +86,13 @@ TEST(DrbdDialects, AdviceUsesTheCommandsOfTheResourcesManager) {
             "linstor resource-definition drbd-options --verify-alg crc32c --handler-split-brain "
             "'a b' r0");
   EXPECT_EQ(add_diskless_member(drbd), "linstor resource create THIRD r0 --drbd-diskless");
-  drbd.managers = {"pacemaker"};
+  drbd.sections["config"] = "# defined at /etc/drbd.d/r0.res:1";
+  drbd.sections["managers"] = "pacemaker";
   EXPECT_THAT(fence_drbd_peer(drbd), HasSubstr("/usr/lib/drbd/crm-fence-peer.9.sh"));
   EXPECT_EQ(promote_drbd(drbd), "crm_mon -1rf");
-  drbd.managers = {"drbd-reactor"};
+  drbd.sections["managers"] = "drbd-reactor";
   EXPECT_EQ(promote_drbd(drbd), "drbd-reactorctl status");
-  drbd.managers.clear();
+  drbd.sections["managers"] = "";
   EXPECT_EQ(promote_drbd(drbd), "drbdadm primary r0");
   EXPECT_THAT(set_drbd_option(drbd, "net { verify-alg crc32c; }"), HasSubstr("drbdadm adjust r0"));
 }

@@ -24,7 +24,7 @@ class NextKernel : public ::testing::Test {
   void images(const std::vector<std::string>& names) {
     for (const std::string& name : names) root.write("/boot/" + name, "a kernel");
   }
-  std::string next() { return root.said("harness/analysis/check/kernels.sh", "next_kernel"); }
+  std::string next() { return root.said("harness/execution/facts/kernels.sh", "next_kernel"); }
 
   testing_support::FakeRoot root;
 };

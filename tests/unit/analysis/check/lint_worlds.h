@@ -51,10 +51,10 @@ class LintWorld {
   }
   void lose(const std::string& node, Error why) { lost_.emplace(node, std::move(why)); }
 
-  LintFacts facts() const {
-    LintFacts facts;
+  ClusterFacts facts() const {
+    ClusterFacts facts;
     facts.cluster = cluster_;
-    facts.today = "2026-12-19";
+    facts.read_utc = "2026-12-19T02:00:00Z";
     facts.service = service_;
     facts.power_controls["prod"] = {};
     if (service_) facts.target = parse_upgrade_target({"k3s=1.32.5", "opencloud=7.2"}).value();
@@ -63,14 +63,16 @@ class LintWorld {
         const auto said = answers_.find({node.name, family});
         if (said == answers_.end()) continue;
         const auto lost = lost_.find(node.name);
-        const Answers answers =
-            lost != lost_.end() ? Answers(lost->second) : Answers(std::string_view(said->second));
+        NodeFacts told(node.name, lost != lost_.end() ? tl::unexpected(lost->second)
+                                                      : Result<std::string>(said->second));
+        told.asked_s = 1'000;
+        told.answered_s = 1'001;
         if (std::string(family) == "host")
-          facts.hosts.push_back(host_facts(node.name, answers, {1'000, 1'001}));
+          facts.nodes.push_back(host_facts(told));
         else if (std::string(family) == "drbd")
-          facts.drbd.push_back(drbd_facts(node.name, *cluster_.drbd, answers));
+          facts.drbd.push_back(drbd_facts(told, *cluster_.drbd));
         else
-          facts.k8s.push_back(k8s_facts(node.name, cluster_, answers, facts.primary()));
+          facts.k8s.push_back(k8s_facts(told, cluster_, facts.primary()));
       }
     }
     return facts;

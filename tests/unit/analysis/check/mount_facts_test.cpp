@@ -1,8 +1,7 @@
 // mount_facts_test: file systems of any kind are full, replicated or in the way, and what is not known is not judged.
-#include "harness/analysis/check/mount_facts.h"
-
 #include <gmock/gmock.h>
 
+#include "harness/execution/facts/host_sections.h"
 #include "tests/unit/analysis/check/lint_worlds.h"
 
 namespace ernstfall {

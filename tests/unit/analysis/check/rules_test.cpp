@@ -4,6 +4,7 @@
 #include <set>
 
 #include "harness/foundation/core/lists.h"
+#include "harness/input/kubernetes/pod_owners.h"
 #include "tests/unit/analysis/check/lint_planted.h"
 #include "tests/unit/analysis/check/lint_worlds.h"
 
@@ -74,6 +75,14 @@ TEST(LintRules, EachHasItsPlantedDefect) {
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";
 }
 
+TEST(LintRules, EachTitleIsFollowedByItsExplanation) {
+  const auto name_of = [](Msg id) {
+    return std::string(find_by(all_messages(), &MessageEntry::id, id)->name);
+  };
+  for (const LintRule* rule : lint_rules())
+    EXPECT_EQ(name_of(rule->why()), name_of(rule->title) + "_why");
+}
+
 TEST(LintRules, SayNothingGoodOfANodeThatIsAway) {
   LintWorld world("home");
   for (const char* node : {"prod", "mirror"})
@@ -125,7 +134,7 @@ TEST(LintRules, ALongResyncIsCuredByAFastLineChecksumsOrASmallLog) {
 }
 
 TEST(LintRules, DoNotAdviseAgainstAStepOfThePlanOrForOneThatIsInPlace) {
-  const auto judged = [](const LintFacts& facts, const char* rule) {
+  const auto judged = [](const ClusterFacts& facts, const char* rule) {
     return lint(facts, {.rules = {rule}}).outcomes.front();
   };
   LintWorld world("home");
@@ -138,18 +147,22 @@ TEST(LintRules, DoNotAdviseAgainstAStepOfThePlanOrForOneThatIsInPlace) {
   EXPECT_EQ(still_long.state, State::found);
   EXPECT_THAT(still_long.explanation().english(), testing::Not(testing::HasSubstr("short-resync")));
 
-  LintFacts facts = world.facts();
+  ASSERT_TRUE(world.plant("load", "k8s",
+                          R"(unreachable","operator":"Exists","tolerationSeconds":30)",
+                          R"(unreachable","operator":"Exists")"));
+  ASSERT_TRUE(
+      world.plant("load", "k8s", R"("path":"/srv/cloud/config")", R"("path":"/srv/cloud")"));
+  ClusterFacts facts;
   for (const bool follows : {false, true}) {
-    for (K8sPod& pod : *facts.k8s.front().pods) {
-      pod.stays_s.reset();
-      pod.folders = {{"/srv/cloud", ""}};
-      pod.follows_volume = follows;
+    if (follows) {
+      ASSERT_TRUE(world.plant("load", "k8s", R"("serves":"cloud")", R"("volume":"cloud")"));
     }
+    facts = world.facts();
     for (const char* rule : {"k8s.slow-failover", "k8s.empty-folder"})
       EXPECT_EQ(judged(facts, rule).state, follows ? State::passed : State::found) << rule;
   }
 
-  facts.hosts.front().watchdogs = std::vector<std::string>{"inactive"};
+  facts.nodes.front().sections["watchdogs"] = "inactive";
   EXPECT_EQ(judged(facts, "host.watchdog").state, State::passed) << "SBD needs that device";
   EXPECT_EQ(judged(facts, "ha.watchdog").state, State::found);
 }
@@ -246,8 +259,9 @@ TEST(LintRules, ACommandHasTheNameOfTheSystemThatGetsIt) {
       world.plant("load", "k8s", R"("nodeName":"prod")", R"("nodeName":"k3s-a.home.example")"));
   ASSERT_TRUE(world.plant("load", "k8s", R"("values":["prod","mirror"])", R"("values":["prod"])"));
   world.cluster().nodes.front().address = "10.77.0.11";
-  const LintFacts facts = world.facts();
-  EXPECT_EQ(facts.k8s.front().pods->front().node, "prod");
+  const ClusterFacts facts = world.facts();
+  EXPECT_EQ(node_of_pod(facts.cluster, facts.k8s.front(), facts.k8s.front().items("pods").front()),
+            "prod");
   const LintReport report = lint(facts, {});
   const LintPlace cordoned = outcome_of(report, "k8s.cordoned").found.at(0);
   EXPECT_EQ(cordoned.what.english(), "prod");

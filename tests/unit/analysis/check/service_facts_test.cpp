@@ -1,10 +1,9 @@
 // service_facts_test: what a service's answers come to, asked over HTTP as `check` does.
-#include "harness/analysis/check/service_facts.h"
-
 #include <gmock/gmock.h>
 
 #include <cstdlib>
 
+#include "harness/execution/facts/read_facts.h"
 #include "tests/mocks/http_server.h"
 
 namespace ernstfall {
@@ -21,7 +20,7 @@ ServiceFacts asked(const HttpServer::Answer& files) {
   config.url = server.url();
   config.user = "probe";
   config.password = {SecretRef::Kind::environment, "ERNSTFALL_TEST_PASSWORD"};
-  return ask_service(config, std::chrono::seconds(20), {});
+  return read_service(config, std::chrono::seconds(20), real_world(), {});
 }
 
 TEST(ServiceFactsOf, AnAnswerByWebdavIsItsStatus) {
@@ -39,7 +38,7 @@ TEST(ServiceFactsOf, AnApologyWithStatus200IsUnhealthy) {
   });
   ServiceConfig config;
   config.url = server.url();
-  EXPECT_NE(ask_service(config, std::chrono::seconds(20), {}).unhealthy, "");
+  EXPECT_NE(read_service(config, std::chrono::seconds(20), real_world(), {}).unhealthy, "");
 }
 
 TEST(ServiceFactsOf, AnUntrustedCertificateIsNotAMissingAnswer) {
@@ -48,11 +47,28 @@ TEST(ServiceFactsOf, AnUntrustedCertificateIsNotAMissingAnswer) {
   {
     const HttpServer server(answer, {.tls = mocks::make_tls_identity("127.0.0.1")});
     config.url = server.url();
-    const Error error = ask_service(config, std::chrono::seconds(20), {}).page.error();
+    const Error error =
+        read_service(config, std::chrono::seconds(20), real_world(), {}).page.error();
     EXPECT_NE(error.code, Errc::unreachable);
     EXPECT_THAT(error.what, testing::HasSubstr("service.ca"));
   }
-  EXPECT_EQ(ask_service(config, std::chrono::seconds(20), {}).page.error().code, Errc::unreachable);
+  EXPECT_EQ(read_service(config, std::chrono::seconds(20), real_world(), {}).page.error().code,
+            Errc::unreachable);
+}
+
+TEST(ServiceFactsOf, MaintenanceAndARateLimitMeanWhatTheyMeanToTheProbes) {
+  const auto answered = [](const HttpServer::Answer& answer) {
+    const HttpServer server([&answer](const HttpServer::Received&) { return answer; });
+    ServiceConfig config;
+    config.url = server.url();
+    return read_service(config, std::chrono::seconds(20), real_world(), {});
+  };
+  EXPECT_EQ(answered({503, R"({"installed":true,"maintenance":true})"}).meaning,
+            Meaning::maintenance);
+  EXPECT_EQ(answered({503, "Service Unavailable"}).meaning, Meaning::answered);
+  const ServiceFacts limited = answered({429});
+  EXPECT_EQ(limited.meaning, Meaning::turned_away);
+  EXPECT_EQ(limited.page.error().code, Errc::busy);
 }
 
 // Whether the user gets in is not known then, and what was seen instead is.

@@ -59,8 +59,8 @@ class RealOutage : public testing::Test {
     plant("mirror", "== mounts\n", "== mounts\n/dev/drbd0 /srv/cloud ext4 rw 0 0\n", "host");
   }
 
-  LintFacts facts(const Argv& off = {}) const {
-    LintFacts facts = world.facts();
+  ClusterFacts facts(const Argv& off = {}) const {
+    ClusterFacts facts = world.facts();
     facts.switched_off = off;
     facts.cluster = with_primary(facts.cluster, facts.primary());
     return facts;
@@ -123,12 +123,24 @@ TEST_F(RealOutage, EachMissingProofTakesSafeAway) {
 TEST_F(RealOutage, WhatOnlyThisMachineCannotAskIsNoOutage) {
   world.service().page = fail(Errc::unreachable, "connection refused");
   EXPECT_TRUE(now().is_outage());
-  for (const Errc code : {Errc::host_key, Errc::io}) {
+  for (const Errc code : {Errc::host_key, Errc::io, Errc::busy}) {
     world.service().page = fail(code, "no answer here");
     EXPECT_EQ(verdict(now()), "healthy not-needed");
     EXPECT_EQ(now().advice.users_served, std::nullopt);
   }
   EXPECT_EQ(verdict(without_prod()), "failover safe");
+}
+
+TEST_F(RealOutage, NeitherMaintenanceNorAnExpiredCertificateGetsARestart) {
+  for (const auto& [meaning, expected] : {std::pair(Meaning::maintenance, "maintenance"),
+                                          {Meaning::certificate_expired, "certificate-expired"}}) {
+    world.service().meaning = meaning;
+    const Situation seen = now();
+    EXPECT_EQ(verdict(seen), std::string(expected) + " not-needed");
+    EXPECT_EQ(seen.advice.users_served, false);
+    EXPECT_THAT(seen.procedures, IsEmpty());
+  }
+  EXPECT_EQ(verdict(without_prod()), "failover safe") << "a dead Primary is still named";
 }
 
 TEST_F(RealOutage, ASilentPrimaryThatServesUsersIsLeftAlone) {

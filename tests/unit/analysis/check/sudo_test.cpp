@@ -13,18 +13,17 @@ namespace {
 TEST(SudoRules, NameEveryCommandThatIsAskedForAsRoot) {
   const std::string rules = read_file("packaging/sudo/ernstfall-check").value_or("");
   std::size_t commands = 0;
-  for (const char* folder : {"harness/analysis/check", "harness/analysis/init"})
-    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
-      if (entry.path().extension() != ".sh") continue;
-      const std::string text = read_file(entry.path()).value_or("");
-      // Not `$client`, which has a key of its own.
-      const std::regex asked(R"(\$sudo ([-a-z0-9]+))");
-      for (std::sregex_iterator found(text.begin(), text.end(), asked), end; found != end;
-           ++found) {
-        ++commands;
-        EXPECT_THAT(rules, testing::HasSubstr("bin/" + (*found)[1].str() + " ")) << entry.path();
-      }
+  for (const auto& entry : std::filesystem::directory_iterator("harness/execution/facts")) {
+    // Only a twin needs hardening.sh, and it logs in as root.
+    if (entry.path().extension() != ".sh" || entry.path().stem() == "hardening") continue;
+    const std::string text = read_file(entry.path()).value_or("");
+    // Not `$client`, which has a key of its own.
+    const std::regex asked(R"(\$sudo ([-a-z0-9]+))");
+    for (std::sregex_iterator found(text.begin(), text.end(), asked), end; found != end; ++found) {
+      ++commands;
+      EXPECT_THAT(rules, testing::HasSubstr("bin/" + (*found)[1].str() + " ")) << entry.path();
     }
+  }
   EXPECT_GT(commands, 10U);
 }
 

@@ -1,7 +1,7 @@
 // upgrade_test: the rules for the next version, and the scripts that read their facts.
 #include <gmock/gmock.h>
 
-#include "harness/analysis/check/traefik.h"
+#include "harness/analysis/check/rules/traefik.h"
 #include "harness/foundation/core/json.h"
 #include "tests/mocks/fake_root.h"
 #include "tests/unit/analysis/check/lint_worlds.h"
@@ -17,7 +17,7 @@ using testing_support::LintWorld;
 
 // The first finding, or else the state.
 std::string judged(const LintWorld& world, const std::string& rule, const Argv& to) {
-  LintFacts facts = world.facts();
+  ClusterFacts facts = world.facts();
   facts.target = parse_upgrade_target(to).value();
   const LintOutcome outcome = lint(facts, {{"upgrade." + rule}}).outcomes.at(0);
   return outcome.found.empty() ? std::string(lint_state_name(outcome.state))
@@ -110,7 +110,7 @@ TEST(Traefik, AKindThatDoesNotExistIsEmptyButOneThatIsForbiddenIsUnknown) {
     root.tool("api", "case $1 in *deployments) echo " + image +
                          " ;; *middlewares) echo Warning >&2; echo {} ;; *) echo " + error +
                          " >&2; exit 1 ;; esac");
-    return root.said("harness/analysis/check/traefik.sh", "traefik_objects");
+    return root.said("harness/execution/facts/traefik.sh", "traefik_objects");
   };
   EXPECT_EQ(objects("rancher/mirrored-library-traefik:2.11.10", "NotFound"), "{}\n");
   EXPECT_EQ(objects("rancher/mirrored-library-traefik:2.11.10", "Forbidden"),
@@ -127,7 +127,7 @@ TEST(SecureBoot, TrustsTheKernelsOwnKeyAndEnrolledOnes) {
       R"(printf '  Serial Number:\n    1a:2b:3c\n  Serial Number: 123 (0x7b)\n  Modulus:\n    ff:ee\n')");
   const auto signed_with = [&root](const std::string& key) {
     root.tool("modinfo", "case $5 in drbd) echo " + key + " ;; *a.ko) echo 99:AA ;; esac");
-    return root.said("harness/analysis/check/secure_boot.sh",
+    return root.said("harness/execution/facts/secure_boot.sh",
                      "! needs_signed_modules || module_signature");
   };
   root.write("/sys/kernel/security/lockdown", "[none] integrity confidentiality\n");

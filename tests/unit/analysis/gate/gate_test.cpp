@@ -89,7 +89,7 @@ TEST(Gate, ACheckThatDidNotPassOutweighsAGoodComparison) {
                                         {LintOutcome::State::passed, GateOutcome::open}}) {
     GateReport gate;
     gate.comparison.emplace().outcome = CompareOutcome::no_regression;
-    gate.check.outcomes.emplace_back(rule, Look(), LintFacts()).state = state;
+    gate.check.outcomes.emplace_back(rule, Look(ClusterFacts())).state = state;
     judge_gate(gate);
     EXPECT_EQ(gate.outcome, expected);
   }

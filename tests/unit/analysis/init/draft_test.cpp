@@ -5,6 +5,7 @@
 
 #include "harness/foundation/core/files.h"
 #include "tests/mocks/golden.h"
+#include "tests/unit/analysis/init/survey_testing.h"
 
 namespace ernstfall {
 namespace {
@@ -17,7 +18,7 @@ SurveyedNode surveyed(const std::string& address, const std::string& said) {
   ssh.host = address;
   ssh.user = "root";
   ssh.identity_file = "/home/me/.ssh/id_ed25519";
-  return read_survey(ssh, Answers(std::string_view(said + "== end\n")));
+  return surveyed_by(ssh, said + "== end\n");
 }
 
 // What survey.sh printed there: tests/golden/init/FOLDER/NODE.txt.
@@ -28,7 +29,7 @@ SurveyedNode recorded(const std::string& address, const std::string& path) {
   ssh.identity_file = "/home/me/.ssh/id_ed25519";
   const auto text = read_file("tests/golden/init/" + path, 1U << 20U);
   EXPECT_TRUE(text);
-  return read_survey(ssh, Answers(std::string_view(text.value_or(""))));
+  return surveyed_by(ssh, text.value_or(""));
 }
 
 Cluster cluster_of(const std::vector<SurveyedNode>& nodes, const DraftChoice& choice) {
@@ -259,9 +260,9 @@ TEST(Draft, ProposesARestartUnlessThatWouldHitOthers) {
 TEST(Draft, ProposesATimeScaleForSlowNodes) {
   SurveyedNode node = surveyed("192.0.2.11", "== name\none\n");
   EXPECT_EQ(cluster_of({node}, {.name = "home"}).time_scale, 1);
-  node.survey_took = std::chrono::seconds(25);
+  node.sections["survey-ns"] = "25000000000";
   EXPECT_EQ(cluster_of({node}, {.name = "home"}).time_scale, 3);
-  node.round_trip = std::chrono::seconds(4);
+  node.sections["round-trip-ns"] = "4000000000";
   EXPECT_EQ(cluster_of({node}, {.name = "home"}).time_scale, 4);
   EXPECT_EQ(cluster_of({node}, {.name = "home", .time_scale = 6}).time_scale, 6);
 }
@@ -276,7 +277,7 @@ TEST(Draft, TwoNodesOfOneNameAreRefused) {
 }
 
 TEST(Draft, WhatANodeCouldNotSayIsNamed) {
-  EXPECT_THAT(surveyed("192.0.2.11", "== name\none\n!! listeners ss is not there\n").unknown,
+  EXPECT_THAT(surveyed("192.0.2.11", "== name\none\n!! listeners ss is not there\n").unknown(),
               ElementsAre("listeners: ss is not there"));
 }
 

@@ -3,6 +3,7 @@
 
 #include "harness/analysis/init/draft.h"
 #include "harness/foundation/core/lists.h"
+#include "tests/unit/analysis/init/survey_testing.h"
 
 namespace ernstfall {
 namespace {
@@ -36,8 +37,7 @@ std::vector<SurveyedNode> pair_with(
         "== name\n{}\n{}{}exists -\n== volumes\n{}== devices-below\n/dev/drbd1 drbd1\n/dev/drbd2 "
         "drbd2\n/dev/mapper/open drbd3\n{}== end\n",
         name, files, state, name == "one" ? mounts : "", more);
-    nodes.push_back(
-        read_survey(parse_ssh_target(name + ".example").value(), Answers(std::string_view(said))));
+    nodes.push_back(surveyed_by(parse_ssh_target(name + ".example").value(), said));
   }
   return nodes;
 }
@@ -142,7 +142,8 @@ std::string container(const std::string& name, const std::string& source,
 Cluster with_containers(const std::string& sections) {
   auto nodes =
       pair_with("== listeners\n443 nginx.service *\n9200 docker.service 127.0.0.1\n" + sections);
-  nodes.back().containers.clear();
+  for (const char* list : {"docker-containers", "podman-containers"})
+    nodes.back().sections.erase(list);
   return drafted(nodes, {.url = kCloud, .resources = {"mail"}}).value();
 }
 

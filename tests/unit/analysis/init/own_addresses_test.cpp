@@ -1,7 +1,7 @@
 // own_addresses_test: a node's own addresses are those by which the others reach it.
-#include "harness/analysis/init/own_addresses.h"
-
 #include <gmock/gmock.h>
+
+#include "harness/analysis/init/draft.h"
 
 namespace ernstfall {
 namespace {
@@ -9,10 +9,10 @@ namespace {
 using testing::ElementsAre;
 using Own = std::vector<std::vector<std::string>>;
 
-SurveyedNode node_with(std::vector<std::string> addresses, std::vector<std::string> reached) {
+SurveyedNode node_with(const Argv& addresses, const Argv& reached) {
   SurveyedNode node;
-  node.addresses = std::move(addresses);
-  node.reached = std::move(reached);
+  node.sections["addresses"] = join(addresses, "\n");
+  node.sections["reached"] = join(reached, "\n");
   return node;
 }
 

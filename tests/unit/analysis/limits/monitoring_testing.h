@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/analysis/limits/monitoring.h"
+#include "harness/commands/limits/limits_page.h"
 #include "harness/foundation/core/json.h"
 #include "reports/render.h"
 #include "tests/mocks/http_server.h"
@@ -65,7 +66,7 @@ inline LimitsReport monitored(Cluster cluster, const HttpServer& prometheus,
   cluster.prometheus.value().url = prometheus.url("");
   LimitsReport report;
   report.limits = limits;
-  add_monitoring(report, cluster, real_world(), {});
+  add_monitoring(report, cluster, monitoring_api(cluster, real_world(), {}), {});
   for (const auto& request : prometheus.received()) EXPECT_EQ(request.method, "GET");
   return report;
 }

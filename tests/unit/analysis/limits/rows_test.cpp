@@ -21,15 +21,21 @@ using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 
+LimitsReport report_of(const std::vector<Result<std::string>>& printed) {
+  ClusterFacts facts{remedy_test::four_nodes()};
+  for (const auto& text : printed)
+    facts.nodes.emplace_back(facts.cluster.nodes[facts.nodes.size()].name, text);
+  return limits_from(facts);
+}
+
 // dirac, atlas (the Primary), borg and curie; `more` replaces sections of atlas.
 LimitsReport report_with(const std::string& more = "") {
   const std::string any =
       "== system-mounts\n/\n== system-0\n1000 500 0 0 100 90 0\n== memory\n2000 1000 0\n== "
       "processor\n2 0.5\n";
-  const Answers plain(any + "== disk\n10 40 dm-1\n== end\n");
-  return limits_from(
-      remedy_test::four_nodes(),
-      {plain, Answers(any + "== volume-0\n9e9 8e9 0 0 0 0 0\n" + more + "== end\n"), plain, plain});
+  const std::string plain = any + "== disk\n10 40 dm-1\n== end\n";
+  return report_of(
+      {plain, any + "== volume-0\n9e9 8e9 0 0 0 0 0\n" + more + "== end\n", plain, plain});
 }
 
 Limit row_of(const LimitsReport& report, const std::string& node, Resource resource) {
@@ -87,8 +93,8 @@ TEST(LimitRows, WhatWasNotReadIsNeverRoom) {
     EXPECT_EQ(exit_code_for(report_with(defect)), ExitCode::inconclusive) << defect;
   EXPECT_EQ(row_of(report_with("!! kubelet only root\n"), "atlas", Resource::root_disk).state(),
             Headroom::unknown);
-  const Answers away(Error{Errc::unreachable, "no route", {}});
-  EXPECT_THAT(render(limits_from(remedy_test::four_nodes(), {away, away, away, away})),
+  const auto away = fail(Errc::unreachable, "no route");
+  EXPECT_THAT(render(report_of({away, away, away, away})),
               AllOf(HasSubstr("UNKNOWN"), HasSubstr("borg: no route")));
 }
 

@@ -71,7 +71,7 @@ TEST(RemedyScripts, BothStepsAndCheckAgreeOnWhetherTheThirdVoteIsOutdated) {
       node.write("/etc/corosync/corosync.conf",
                  "  token: 3000\n  tls: required\n  knet_pong_count: 50\n" + lines + "\n");
       EXPECT_EQ(node.run("! is_outdated || echo outdated"), current ? "" : "outdated\n");
-      EXPECT_EQ(node.said("harness/analysis/check/ha.sh",
+      EXPECT_EQ(node.said("harness/execution/facts/ha.sh",
                           "units='corosync.service active'; steps_of_release_110"),
                 current ? "" : "third-vote\n");
     }

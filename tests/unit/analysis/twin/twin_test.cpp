@@ -58,7 +58,7 @@ std::vector<DrbdFacts> facts(const std::string& version) {
   for (const char* node : {"mirror", "prod", "load"}) {
     DrbdFacts one;
     one.node = node;
-    one.version = version;
+    one.sections["version"] = "version: " + version;
     one.options = parse_drbd_options(kOptions);
     one.config = parse_drbd_options(kFiles);
     all.push_back(std::move(one));
@@ -74,9 +74,9 @@ Result<Topology> twin(const GivenPrograms& programs) {
 
 TEST(Twin, HasEachNodesFirewallOrSaysThatItIsNotKnown) {
   Topology lab = twin({}).value();
-  copy_hardening(Answers("== firewall\nufw\n== needrestart\n== end\n"), 0, lab);
-  copy_hardening(Answers("== firewall\nnone\n== end\n"), 1, lab);
-  copy_hardening(Answers("!! firewall a password is required\n== end\n"), 2, lab);
+  copy_hardening({"prod", "== firewall\nufw\n== needrestart\n== end\n"}, 0, lab);
+  copy_hardening({"prod", "== firewall\nnone\n== end\n"}, 1, lab);
+  copy_hardening({"prod", "!! firewall a password is required\n== end\n"}, 2, lab);
   EXPECT_EQ(lab.nodes[1].firewall, LabFirewall::none);
   for (const char* part : {"firewall: ufw", "needrestart: true", ", firewall]"})
     EXPECT_THAT(topology_text(lab), testing::HasSubstr(part));

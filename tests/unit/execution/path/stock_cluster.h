@@ -58,8 +58,7 @@ class StockCluster : public testing::Test {
   Result<UserPath> try_path(std::string said = "== secret-names\nsecret/known\n") const {
     for (const auto& [section, items] : lists_)
       said += fmt::format("== {}\n{}\n", section, Json{{"items", items}}.dump());
-    const Answers answers(said + "== end\n");
-    return path_through_pods(cluster_, ApiLists(answers));
+    return path_through_pods(cluster_, ApiLists({"load", said + "== end\n"}));
   }
   UserPath path() const { return try_path().value(); }
   Argv findings() const {

@@ -19,7 +19,7 @@ using ::testing::Not;
 class ClusterStateTest : public ::testing::Test {
  protected:
   std::string why_unread(StateDepth depth) const {
-    return observe_cluster(*sim_.set, depth, testing_support::soon(), {}).unreachable.at("prod");
+    return observe_cluster(*sim_.set, depth, testing_support::soon(), {}).unreachable().at("prod");
   }
   sim::SimCluster sim_{{"prod", "mirror"}};
 };
@@ -37,7 +37,7 @@ TEST_F(ClusterStateTest, ANodeThatWaitsForKubernetesInVainIsNotCalledSlow) {
   constexpr std::chrono::seconds kAllElse(5);
   sim_["prod"].takes = std::chrono::seconds(std::stoi(waits[1])) + kAllElse;
   for (const StateDepth depth : {StateDepth::fingerprint, StateDepth::proof})
-    EXPECT_THAT(observe_cluster(*sim_.set, depth, {}).unreachable, testing::IsEmpty());
+    EXPECT_THAT(observe_cluster(*sim_.set, depth, {}).unreachable(), testing::IsEmpty());
   EXPECT_TRUE(ask_versions(*sim_.set, {}));
 }
 

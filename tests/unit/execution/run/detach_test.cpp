@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/mocks/sim_injection.h"
+#include "tests/unit/execution/run/state_testing.h"
 
 namespace ernstfall::detach_test {
 namespace {
@@ -38,7 +39,7 @@ bool copies(const Occasion& occasion) {
   sim::SimInjection injection(sim);
   injection.is_unattended = occasion.is_unattended;
   injection.service = Outcome::ok;
-  injection.plan.state.nodes["prod"].drbd.emplace().role = "Primary";
+  add_replica(injection.plan.state, "prod").role = "Primary";
   injection.plan.faults.push_back({scenario.faults.front(), {}});
   injection.plan.faults.front().keeps_replicating = occasion.has_lvm;
   injection.progress.on_phase = [&is_copied](std::string_view phase) {

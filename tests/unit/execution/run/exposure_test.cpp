@@ -6,6 +6,7 @@
 #include "harness/foundation/core/lists.h"
 #include "tests/mocks/sim_nodes.h"
 #include "tests/mocks/sim_replicas.h"
+#include "tests/unit/execution/run/state_testing.h"
 
 namespace ernstfall {
 namespace {
@@ -16,12 +17,13 @@ class ExposedPrimary : public ::testing::Test {
  protected:
   ExposedPrimary() {
     sim_.cluster.drbd = DrbdConfig{"r0", {"prod", "mirror", "load"}};
-    for (const Node& node : sim_.cluster.nodes) plan_.state.nodes[node.name];
-    prod().drbd.emplace().role = "Primary";
+    for (const Node& node : sim_.cluster.nodes) plan_.state.nodes.emplace_back(node.name, "== end");
+    add_replica(plan_.state, "prod").role = "Primary";
   }
-  NodeState& prod() { return plan_.state.nodes.at("prod"); }
+  NodeFacts& prod() { return plan_.state.nodes.front(); }
   void set(const std::string& key, const std::string& value) {
-    prod().drbd_options.all.push_back({{}, key, value, value});
+    prod().sections["all-drbd-options"]->append(
+        fmt::format("resource r0 {{ options {{ {} {}; }} }}\n", key, value));
   }
   Exposed by(const std::string& fault, const std::string& node, const Params& params = {}) const {
     PlannedStep planned = sim::step_on(fault, node, params);

@@ -26,8 +26,8 @@ std::vector<StateDifference> differences_by(const PlantedChange& change) {
   UndoEntry undo;
   undo.what = change.fault + " on prod";
   undo.node = "prod";
-  ClusterState state;
-  auto& sections = state.nodes[change.node].sections;
+  ClusterFacts state;
+  auto& sections = state.nodes.emplace_back(change.node, "== end").sections;
   sections = {{"boot", "first\n"},
               {"units", "haproxy.service running\n"},
               {"jobs", "timer backup.service\ntimer mnt-backup.mount\ntransient tunnel.service\n"}};

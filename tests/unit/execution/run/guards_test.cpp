@@ -7,6 +7,7 @@
 #include "harness/execution/run/watchers/waiting.h"
 #include "harness/foundation/history/kinds.h"
 #include "tests/mocks/temp_folder.h"
+#include "tests/unit/execution/run/state_testing.h"
 
 namespace ernstfall {
 namespace {
@@ -78,8 +79,8 @@ TEST(Guards, NeverTheLastQuorum) {
 }
 
 TEST(Guards, CuttingThePowerBesideAnOutdatedOrAbsentCopyNeedsALabOrConsent) {
-  ClusterState state;
-  std::string& disk = state.nodes["mirror"].drbd.emplace().volumes[0].disk;
+  ClusterFacts state;
+  std::string& disk = add_replica(state, "mirror").volumes[0].disk;
   disk = "Outdated";
   const PlannedStep timed = step("node.power-off", {"prod"}, std::chrono::seconds(20));
   const Cluster lab = pair_and_load(true);
@@ -90,8 +91,8 @@ TEST(Guards, CuttingThePowerBesideAnOutdatedOrAbsentCopyNeedsALabOrConsent) {
   disk = "Inconsistent";
   EXPECT_FALSE(check_last_copy(timed, state, lab));
 
-  state.nodes.erase("mirror");
-  state.unreachable["mirror"] = "its watchdog has reset it";
+  state.drbd.clear();
+  state.nodes = {{"mirror", fail(Errc::unreachable, "its watchdog has reset it")}};
   Cluster real = pair_and_load(false);
   real.nodes[1].roles = {"drbd-secondary"};
   EXPECT_FALSE(check_last_copy(timed, state, real));
@@ -102,18 +103,16 @@ TEST(Guards, CuttingThePowerBesideAnOutdatedOrAbsentCopyNeedsALabOrConsent) {
 
 TEST(Guards, NeverTheLastGoodCopy) {
   const Cluster cluster = pair_and_load(true);
-  ClusterState state;
-  for (const char* name : {"prod", "mirror"}) {
-    state.nodes[name].drbd.emplace();
-    state.nodes[name].drbd->volumes[0].disk = "UpToDate";
-  }
+  ClusterFacts state;
+  for (const char* name : {"prod", "mirror"}) add_replica(state, name).volumes[0].disk = "UpToDate";
   EXPECT_TRUE(check_last_copy(step("node.power-off", {"prod"}), state, cluster));
-  state.nodes["mirror"].drbd->volumes[0].disk = "Inconsistent";
+  state.drbd.back().state->volumes[0].disk = "Inconsistent";
   EXPECT_THAT(refusal(check_last_copy(step("node.power-off", {"prod"}), state, cluster)),
               HasSubstr("last-good-copy"));
   EXPECT_TRUE(check_last_copy(step("node.power-off", {"mirror"}), state, cluster));
   EXPECT_TRUE(check_last_copy(step("node.power-off", {"load"}), state, cluster));
-  state.nodes.erase("mirror");  // not observed is not good
+  state.nodes.pop_back();
+  state.drbd.pop_back();  // not observed is not good
   EXPECT_FALSE(check_last_copy(step("node.power-off", {"prod"}), state, cluster));
 }
 

@@ -15,9 +15,12 @@ using ::testing::HasSubstr;
 class HarnessPlace : public ::testing::Test {
  protected:
   HarnessPlace() {
-    state_.nodes["prod"].addresses = {"192.0.2.11", "172.17.0.1"};
-    state_.nodes["load"].addresses = {"192.0.2.13", "172.17.0.1"};
-    state_.nodes["prod"].sections["boot"] = "of-prod\n";
+    state_.nodes = {{"prod", "== boot\nof-prod\n== end"}, {"load", "== end"}};
+    for (const char* address : {"192.0.2.11", "172.17.0.1"}) add_address(state_.nodes[0], address);
+    for (const char* address : {"192.0.2.13", "172.17.0.1"}) add_address(state_.nodes[1], address);
+  }
+  static void add_address(NodeFacts& node, const std::string& address) {
+    node.sections["addresses"]->append("2: eth0    inet " + address + "/24 scope global\n");
   }
   std::string answer(const std::string& fault, const std::string& node, const Params& params = {}) {
     const PlannedStep planned = sim::step_on(fault, node, params);
@@ -34,7 +37,7 @@ class HarnessPlace : public ::testing::Test {
   }
   sim::SimCluster sim_{{"prod", "load"}};
   PowerConfig& power_ = sim_.cluster.nodes.front().power;
-  ClusterState state_;
+  ClusterFacts state_;
   std::string boot_id_ = "of-a-laptop";
   std::map<std::string, std::string> gateways_;
   std::vector<std::string> jumps_;
@@ -70,7 +73,7 @@ TEST_F(HarnessPlace, ItsJumpHostIsSpared) {
 }
 
 TEST_F(HarnessPlace, ANodeWhoseAddressTheOthersSeeIsOnTheWay) {
-  state_.nodes["load"].addresses.emplace_back("127.0.0.1");  // how simulated nodes see us
+  add_address(state_.nodes[1], "127.0.0.1");  // how simulated nodes see us
   EXPECT_THAT(answer("node.reboot", "load"), HasSubstr("needs load to reach prod"));
 }
 

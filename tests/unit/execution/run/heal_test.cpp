@@ -148,7 +148,7 @@ TEST_F(HealTest, TheRunbooksFailbackComesAfterTheFault) {
 TEST_F(HealTest, ADifferenceToTheStateBeforeTheRunIsAProblem) {
   sim_["prod"].state_text = "== qdisc\nqdisc noqueue\n";
   sim_["mirror"].state_text = "== qdisc\nqdisc noqueue\n";
-  const ClusterState before =
+  const ClusterFacts before =
       observe_cluster(*sim_.set, StateDepth::fingerprint, testing_support::soon(), {});
   journal("initial-state", {{"state", state_to_json(before).dump()}});
   sim_["prod"].state_text = "== qdisc\nqdisc netem delay 100ms\n";
@@ -163,11 +163,11 @@ TEST_F(HealTest, ADifferenceToTheStateBeforeTheRunIsAProblem) {
 // The canary's folder while the run is on is no residue, and left behind it refuses the next run.
 TEST_F(HealTest, TheFolderOfACanaryIsWatchedBesideTheFingerprint) {
   const Deadline deadline = testing_support::soon();
-  const ClusterState before = observe_cluster(*sim_.set, StateDepth::fingerprint, deadline, {});
+  const ClusterFacts before = observe_cluster(*sim_.set, StateDepth::fingerprint, deadline, {});
   sim_["prod"].state_text = "== canaries\n/srv/cloud/.ernstfall-canary-r\n";
-  const ClusterState now = observe_cluster(*sim_.set, StateDepth::fingerprint, deadline, {});
+  const ClusterFacts now = observe_cluster(*sim_.set, StateDepth::fingerprint, deadline, {});
   EXPECT_THAT(state_differences(state_to_json(before), now), ::testing::IsEmpty());
-  EXPECT_EQ(now.nodes.at("prod").canaries, "/srv/cloud/.ernstfall-canary-r");
+  EXPECT_EQ(now.find("prod")->word("canaries"), "/srv/cloud/.ernstfall-canary-r");
 }
 
 TEST_F(HealTest, TheFolderOfACanaryIsRemovedWhereTheVolumeIs) {

@@ -44,9 +44,12 @@ class Residue : public ::testing::Test {
     node[section] = node[section].get<std::string>() + text;
   }
   std::vector<std::string> differences() const {
-    ClusterState now;
-    for (const auto& [name, sections] : after_.items())
-      now.nodes[name].sections = sections.get<std::map<std::string, std::string>>();
+    ClusterFacts now;
+    for (const auto& [name, sections] : after_.items()) {
+      NodeFacts& node = now.nodes.emplace_back(name, "== end");
+      for (const auto& [section, text] : sections.items())
+        node.sections[section] = text.get<std::string>();
+    }
     std::vector<std::string> texts;
     for (const StateDifference& difference : state_differences(before_, now))
       texts.push_back(difference.text());

@@ -1,10 +1,9 @@
 // state_script_test: the script on this machine, and what becomes of a node's answer.
-#include "harness/execution/run/state/state_script.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "embedded/run.h"
+#include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/process/process.h"
 
 namespace ernstfall {
@@ -17,27 +16,35 @@ using testing::IsEmpty;
 using testing::Key;
 using testing::Not;
 
+std::map<std::string, std::string> state_sections(const std::string& printed) {
+  ClusterFacts state;
+  add_node_state(state, "prod", "", printed);
+  std::map<std::string, std::string> sections;
+  for (const auto& [name, text] : state.nodes.front().sections) sections[name] = text.value();
+  sections.erase("other-drbd");  // every node gets that one
+  return sections;
+}
+
 TEST(StateScript, IsUnderstoodByAnyShellAndSaysNothingElse) {
-  for (const StateDepth depth : {StateDepth::replicas, StateDepth::health, StateDepth::fingerprint,
-                                 StateDepth::proof, StateDepth::writes}) {
+  for (const std::string depth : {"replicas", "health", "fingerprint", "proof", "writes"}) {
     ProcessSpec spec;
-    spec.argv = {"sh", "-s", std::string(depth_name(depth)), "", "5"};
+    spec.argv = {"sh", "-s", depth, "", "5"};
     spec.stdin_text = embedded::state_state_sh;
     const auto answer = run_process(spec, Deadline::after(std::chrono::seconds(60)), {});
     ASSERT_TRUE(answer) << to_string(answer.error());
     EXPECT_TRUE(answer->ok()) << answer->summary();
-    EXPECT_EQ(answer->err, "") << depth_name(depth);
+    EXPECT_EQ(answer->err, "") << depth;
     const auto sections = state_sections(answer->out);
-    if (depth == StateDepth::replicas) {
+    if (depth == "replicas") {
       EXPECT_THAT(sections, IsEmpty()) << "this machine runs no DRBD";
       continue;
     }
-    if (depth == StateDepth::writes) {
+    if (depth == "writes") {
       EXPECT_THAT(sections, Contains(Key("refused-writes")));
       continue;
     }
     EXPECT_THAT(sections, AllOf(Contains(Key("marks")), Contains(Key("failed-units"))));
-    if (depth == StateDepth::health) {
+    if (depth == "health") {
       EXPECT_THAT(sections, Not(Contains(Key("units")))) << "what was not asked is not compared";
       continue;
     }

@@ -8,6 +8,7 @@
 
 #include "tests/mocks/fault_samples.h"
 #include "tests/mocks/sim_injection.h"
+#include "tests/unit/execution/run/state_testing.h"
 
 namespace ernstfall {
 namespace {
@@ -60,7 +61,7 @@ class StoppedRun {
     scenario.settle_max = 1s;
     sim::SimInjection injection(sim_);
     injection.service = Outcome::ok;
-    if (rehearses(step_)) injection.plan.state.nodes["mirror"].drbd.emplace().role = "Primary";
+    if (rehearses(step_)) add_replica(injection.plan.state, "mirror").role = "Primary";
     injection.progress.on_phase = [this](std::string_view) { moment(); };
     reported = injection.run(scenario, 1, stop_.get_token());
     warnings = injection.progress.warnings();

@@ -22,12 +22,10 @@ TEST(ClusterTimeouts, AddsUpThoseThatFollowEachOtherAndNamesEachOnce) {
 
 TEST(ClusterTimeouts, UnderDrbdReactorASweepSoonEndsCutsBetweenDemotionAndTakeover) {
   PreflightResult plan;
-  NodeState& node = plan.state.nodes["prod"];
-  node.drbd.emplace();
-  node.drbd_options = parse_drbd_options(
-                          "resource r0 {\n options {\n quorum majority;\n }\n net {\n"
-                          " ping-int 3;\n ping-timeout 20;\n timeout 25;\n ko-count 17;\n }\n}\n")
-                          .value();
+  add_node_state(plan.state, "prod", "r0",
+                 "== events2\nexists -\n== all-drbd-options\n"
+                 "resource r0 {\n options {\n quorum majority;\n }\n net {\n"
+                 " ping-int 3;\n ping-timeout 20;\n timeout 25;\n ko-count 17;\n }\n}\n");
   const auto all = cluster_timeouts(plan, {"promote 12000ms\n"});
   FaultStep step;
   step.sweep = NanosRange{2s, 25s};

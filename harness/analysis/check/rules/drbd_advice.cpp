@@ -1,7 +1,5 @@
 // drbd_advice: files, LINSTOR, Pacemaker, drbd-reactor.
-#include "harness/analysis/check/drbd_advice.h"
-
-#include "harness/analysis/check/rule.h"
+#include "harness/analysis/check/rules/drbd_advice.h"
 
 namespace ernstfall {
 namespace {
@@ -20,9 +18,10 @@ std::string tell_linstor(const DrbdFacts& drbd, std::string_view option) {
 
 std::string set_drbd_option(const DrbdFacts& drbd, std::string_view option) {
   if (drbd.is_managed_by("linstor")) return tell_linstor(drbd, option);
-  return fmt::format("editor {} && drbdadm adjust {}  # {}",
-                     shell_quote_word(drbd.config_file.empty() ? "/etc/drbd.d" : drbd.config_file),
-                     shell_quote_word(drbd.resource), option);
+  return fmt::format(
+      "editor {} && drbdadm adjust {}  # {}",
+      shell_quote_word(drbd.config_file().empty() ? "/etc/drbd.d" : drbd.config_file()),
+      shell_quote_word(drbd.resource), option);
 }
 
 std::string fence_drbd_peer(const DrbdFacts& drbd) {

@@ -1,8 +1,7 @@
 // containers: what Docker and Podman run on a node, without Kubernetes.
 #pragma once
 
-#include "harness/foundation/core/answers.h"
-#include "harness/foundation/core/text.h"
+#include "harness/foundation/core/node_facts.h"
 
 namespace ernstfall {
 
@@ -25,6 +24,7 @@ struct NodeContainer {
 };
 
 // From the sections of engines.sh. Errc::unsupported: the node has neither engine.
-Result<std::vector<NodeContainer>> read_containers(const Answers& answers);
+Result<std::vector<NodeContainer>> containers_of(const NodeFacts& host);
+std::vector<NodeContainer> known_containers(const NodeFacts& host);
 
 }  // namespace ernstfall

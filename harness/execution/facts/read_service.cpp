@@ -1,26 +1,29 @@
-// service_facts: what a user would get who came now.
-#include "harness/analysis/check/service_facts.h"
-
+// read_service: what a user would get who came now. It reads four pages at once.
+#include "harness/execution/facts/read_facts.h"
 #include "harness/foundation/core/threads.h"
-#include "harness/input/kubernetes/objects.h"
 #include "probes/client_engine.h"
-#include "probes/http_judgement.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
 namespace {
 
-Result<HttpResponse> answer_to(HttpEngine& http, HttpRequest request, Nanos timeout,
-                               const std::stop_token& stop) {
-  request.timeout = timeout;
-  ERNSTFALL_TRY(HttpResponse response, http.perform(std::move(request), stop));
-  if (response.completed()) return response;
-  if (response.untrusted)
-    return fail(Errc::host_key, "{}; if the certificate is right, name its CA in service.ca",
-                response.error);
-  if (response.unresolved || response.our_fault) return fail(Errc::io, "{}", response.error);
-  return fail(response.curl_error == kClientBroke ? Errc::protocol : Errc::unreachable, "{}",
-              response.error);
+// The answer, if its status says something about the service.
+Result<HttpResponse> if_telling(const HttpResponse& response) {
+  switch (meaning_of(response)) {
+    case Meaning::turned_away:
+      return fail(Errc::busy, "HTTP {}: {}", response.status, status_words(kTooManyRequests));
+    case Meaning::untrusted:
+    case Meaning::certificate_expired:
+      return fail(Errc::host_key, "{}; if the certificate is right, name its CA in service.ca",
+                  response.error);
+    case Meaning::not_asked:
+      return fail(Errc::io, "{}", response.error);
+    case Meaning::no_answer:
+      return fail(response.curl_error == kClientBroke ? Errc::protocol : Errc::unreachable, "{}",
+                  response.error);
+    default:
+      return response;
+  }
 }
 
 Result<int> days_until(const Result<HttpResponse>& page) {
@@ -66,49 +69,45 @@ Result<int> files_status(const HttpResponse& answer) {
 
 }  // namespace
 
-ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std::stop_token& stop,
-                         const World& world) {
+ServiceFacts read_service(const ServiceConfig& service, Nanos timeout, const World& world,
+                          const std::stop_token& stop) {
   ServiceFacts facts;
   facts.config = service;
   const auto http = world.http(RunClock{});
-  if (!http) {
-    facts.page = facts.login = facts.certificate_days = tl::unexpected(http.error());
-    facts.maintenance = tl::unexpected(http.error());
-    facts.health = tl::unexpected(http.error());
-    return facts;
-  }
+  const auto ask = [&](const Result<HttpRequest>& wanted) {
+    return Task([&, wanted]() -> Result<HttpResponse> {
+      if (!http) return tl::unexpected(http.error());
+      ERNSTFALL_TRY(HttpRequest request, wanted);
+      request.timeout = timeout;
+      return (*http)->perform(std::move(request), stop);
+    });
+  };
   if (service.has_client()) {
     const auto no_web = fail(Errc::unsupported, "it is no web service");
     facts.login = facts.certificate_days = facts.health = no_web;
     facts.maintenance = no_web;
-    facts.page =
-        webdav_request(service, "GET", run_folder("check") + "/key")
-            .and_then([&](const HttpRequest& get) { return answer_to(**http, get, timeout, stop); })
-            .map(status_of);
+    auto key = ask(webdav_request(service, "GET", run_folder("check") + "/key"));
+    facts.page = key.get().and_then(if_telling).map(status_of);
     return facts;
   }
-  const auto ask = [&](Result<HttpRequest> request) {
-    return Task([&, request = std::move(request)] {
-      return request ? answer_to(**http, *request, timeout, stop)
-                     : Result<HttpResponse>(tl::unexpected(request.error()));
-    });
-  };
   HttpRequest first = service_request(service, "");
   first.want_certificate = true;
   Result<HttpRequest> files = fail(Errc::unsupported, "the cluster file names no user");
   if (!service.user.empty()) files = webdav_request(service, "PROPFIND", "");
   if (files) files->headers = {"Depth: 0"};
-  auto page = ask(std::move(first));
-  auto login = ask(std::move(files));
+  auto page = ask(first);
+  auto login = ask(files);
   auto status = ask(service_request(service, "status.php"));
   auto health = ask(service_request(service, service.health.path));
-  const Result<HttpResponse> answered = page.get();
+  const Result<HttpResponse> answered = page.get().and_then(if_telling);
   facts.page = answered.map(status_of);
   facts.certificate_days = days_until(answered);
-  const Result<HttpResponse> files_answer = login.get();
+  const Result<HttpResponse> files_answer = login.get().and_then(if_telling);
   facts.login = files_answer.and_then(files_status);
   if (files_answer) facts.login_took = Nanos(files_answer->ended - files_answer->started);
-  const Result<HttpResponse> status_page = status.get();
+  const Result<HttpResponse> status_answer = status.get();
+  facts.meaning = status_answer.map(meaning_of).value_or(Meaning::not_asked);
+  const Result<HttpResponse> status_page = status_answer.and_then(if_telling);
   facts.maintenance = maintenance_of(status_page, service.health);
   if (status_page) {
     const auto said = nlohmann::json::parse(status_page->body, nullptr, false);
@@ -117,7 +116,7 @@ ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std:
     facts.version = json_text_at(
         said, {facts.product == kOpenCloudProduct ? "productversion" : "versionstring"});
   }
-  const Result<HttpResponse> health_page = health.get();
+  const Result<HttpResponse> health_page = health.get().and_then(if_telling);
   facts.health = health_page.map(status_of);
   if (!health_page) return facts;
   facts.unhealthy = judge_page(*health_page, service.health.contains, service.health.json).detail;

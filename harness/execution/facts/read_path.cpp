@@ -1,8 +1,6 @@
 // read_path: the first control node that answers is asked for the lists.
-#include "harness/execution/path/read_path.h"
-
-#include "embedded/path.h"
-#include "harness/execution/inject/ask_sections.h"
+#include "embedded/facts.h"
+#include "harness/execution/facts/read_facts.h"
 #include "harness/execution/path/pod_hops.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
@@ -24,24 +22,24 @@ Result<UserPath> read_path(const NodeSet& nodes, const std::string& primary,
   Result<UserPath> path = path_of(cluster, primary);
   if (!cluster.service || !cluster.service->pods) return path;
   for (const std::string& control : nodes_with_api_key(cluster)) {
-    const Answers answers =
-        ask_sections(nodes, control, embedded::api_lists_sh, {cluster.service->pods->name_space},
-                     Deadline::after(cluster.scaled(kAskListsMax)), stop);
-    path = path_through_pods(cluster, ApiLists(answers), primary);
+    const NodeFacts lists =
+        ask_node(nodes, control, embedded::api_lists_sh, {cluster.service->pods->name_space},
+                 Deadline::after(cluster.scaled(kAskListsMax)), stop);
+    path = path_through_pods(cluster, ApiLists(lists), primary);
     if (path) break;
   }
   if (path) complete_path(*path, nodes, stop);
   return path;
 }
 
-Answers read_api_lists(const NodeSet& nodes, const std::stop_token& stop) {
+NodeFacts read_api_lists(const NodeSet& nodes, const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   for (const std::string& control : nodes_with_api_key(cluster))
-    if (Answers answers = ask_sections(nodes, control, embedded::api_lists_sh, {"default"},
-                                       Deadline::after(cluster.scaled(kAskListsMax)), stop);
-        answers.text("nodes"))
-      return answers;
-  return Answers(Error{Errc::unreachable, "no node could ask the API", {}});
+    if (NodeFacts lists = ask_node(nodes, control, embedded::api_lists_sh, {"default"},
+                                   Deadline::after(cluster.scaled(kAskListsMax)), stop);
+        lists.text("nodes"))
+      return lists;
+  return {"", fail(Errc::unreachable, "no node could ask the API")};
 }
 
 void complete_path(UserPath& path, const NodeSet& nodes, const std::stop_token& stop) {
@@ -58,8 +56,7 @@ void complete_path(UserPath& path, const NodeSet& nodes, const std::stop_token& 
     }
   const Deadline deadline = Deadline::after(cluster.scaled(kAskFoldersMax));
   const auto missing = in_parallel(asked, [&](const std::string& node) {
-    return ask_sections(nodes, node, embedded::folders_sh, folders, deadline, stop)
-        .lines("missing");
+    return ask_node(nodes, node, embedded::folders_sh, folders, deadline, stop).lines("missing");
   });
   // A node that cannot be asked has nothing of the volume, except perhaps its mount point.
   Argv on_volume = folders;

@@ -1,5 +1,5 @@
 // upgrade_target: reads NAME=VERSION.
-#include "harness/analysis/check/upgrade_target.h"
+#include "harness/execution/facts/upgrade_target.h"
 
 #include <limits>
 

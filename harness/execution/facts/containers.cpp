@@ -1,5 +1,5 @@
 // containers: reads what `inspect` says, which has the same shape for both engines.
-#include "harness/execution/path/containers.h"
+#include "harness/execution/facts/containers.h"
 
 #include <sstream>
 
@@ -39,7 +39,7 @@ Argv compose_options_in(const Json& labels, const std::string& engine) {
   return options;
 }
 
-NodeContainer container_in(const Json& said, const std::string& engine, const Answers& answers) {
+NodeContainer container_in(const Json& said, const std::string& engine, const NodeFacts& host) {
   NodeContainer one{engine, split(text_of(said, "Name"), '/').back(),
                     json_at(said, {"State", "Running"}) == true,
                     json_text_at(said, {"HostConfig", "RestartPolicy", "Name"})};
@@ -47,16 +47,16 @@ NodeContainer container_in(const Json& said, const std::string& engine, const An
     // A monitor that mounts the whole node does not need the volume.
     if (const std::string source = text_of(mount, "Source"); source.size() > 1)
       one.sources.push_back(source);
-  for (const std::string& line : answers.lines(engine + "-places").value_or(Argv()))
+  for (const std::string& line : host.known_lines(engine + "-places"))
     if (const std::size_t end = line.find(" /");
         end != std::string::npos && contains(one.sources, line.substr(end + 1)))
       one.places.push_back(line.substr(0, end));
-  one.boot_conditions = words_of(join(answers.lines(engine + "-boot").value_or(Argv()), " "));
+  one.boot_conditions = words_of(join(host.known_lines(engine + "-boot"), " "));
   const Json& labels = json_at(said, {"Config", "Labels"});
   one.compose_options = compose_options_in(labels, engine);
   one.compose_folder = text_of(labels, "com.docker.compose.project.working_dir");
   // Portainer's folder exists only in its own container, so Compose cannot be called on the node.
-  if (contains(answers.lines(engine + "-lost-folders").value_or(Argv()), one.compose_folder))
+  if (contains(host.known_lines(engine + "-lost-folders"), one.compose_folder))
     one.compose_folder.clear();
   one.compose_service = text_of(labels, "com.docker.compose.service");
   if (one.compose_options.empty()) one.unit = text_of(labels, "PODMAN_SYSTEMD_UNIT");
@@ -83,25 +83,28 @@ bool NodeContainer::starts_without(const std::string& mount) const {
          });
 }
 
-Result<std::vector<NodeContainer>> read_containers(const Answers& answers) {
+Result<std::vector<NodeContainer>> containers_of(const NodeFacts& host) {
   Result<std::vector<NodeContainer>> all =
       fail(Errc::unsupported, "neither Docker nor Podman runs here");
   for (const std::string engine : {"docker", "podman"}) {
-    const auto text = answers.text(engine + "-containers");
-    if (!text && text.error().code == Errc::unsupported) continue;
-    ERNSTFALL_CHECK(text);
+    if (!host.has(engine + "-containers")) continue;
+    ERNSTFALL_TRY(const std::string text, host.text(engine + "-containers"));
     if (!all) all.emplace();
-    std::istringstream lists(*text);
+    std::istringstream lists(text);
     try {
       for (Json list; !(lists >> std::ws).eof();) {
         lists >> list;
-        for (const Json& said : list) all->push_back(container_in(said, engine, answers));
+        for (const Json& said : list) all->push_back(container_in(said, engine, host));
       }
     } catch (const Json::exception&) {
       return fail(Errc::protocol, "{} does not describe its containers in JSON", engine);
     }
   }
   return all;
+}
+
+std::vector<NodeContainer> known_containers(const NodeFacts& host) {
+  return containers_of(host).value_or(std::vector<NodeContainer>());
 }
 
 }  // namespace ernstfall

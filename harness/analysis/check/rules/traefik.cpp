@@ -1,11 +1,12 @@
 // traefik: the old API group, and matchers in the old syntax.
-#include "harness/analysis/check/traefik.h"
+#include "harness/analysis/check/rules/traefik.h"
 
 #include <cctype>
 
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
+#include "harness/input/kubernetes/api_lists.h"
 
 namespace ernstfall {
 namespace {
@@ -66,8 +67,7 @@ Result<std::vector<std::string>> outdated_for_traefik_3(const std::vector<std::s
     if (!json_at(list, {"items"}).is_array())
       return fail(Errc::protocol, "the API's list of Traefik's objects cannot be read");
     for (const nlohmann::json& object : list.at("items")) {
-      const std::string name = json_text_at(object, {"metadata", "namespace"}) + "/" +
-                               json_text_at(object, {"metadata", "name"});
+      const std::string name = qualified_name(object);
       const std::vector<std::string> parts = outdated_parts(object);
       // Traefik's chart replaces its own route.
       if (!parts.empty() && name != "kube-system/traefik-dashboard")

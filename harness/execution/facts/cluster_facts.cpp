@@ -1,0 +1,199 @@
+// cluster_facts: parses the sections of DRBD, and answers the questions that span several nodes.
+#include "harness/execution/facts/cluster_facts.h"
+
+#include "harness/execution/facts/containers.h"
+#include "harness/execution/facts/host_sections.h"
+#include "harness/execution/path/pod_hops.h"
+#include "harness/foundation/core/lists.h"
+
+namespace ernstfall {
+namespace {
+
+// A resource that is not there has no options: then nothing is known, and not that all is well.
+Result<DrbdOptions> parse_resource(const std::string& text) {
+  ERNSTFALL_TRY(DrbdOptions options, parse_drbd_options(text));
+  if (options.all.empty()) return fail(Errc::io, "DRBD says nothing of the resource");
+  return options;
+}
+
+// "drbd r0/0 drbd0 mirror: pdsk( ..." with DRBD 9. DRBD 8.4 calls its only connection "peer".
+std::string connection_in(const std::string& line, bool is_version_8) {
+  if (is_version_8) return "peer";
+  const std::size_t end = line.find(": ", line.find("drbd "));
+  return end == std::string::npos ? "" : words_of(line.substr(0, end)).back();
+}
+
+// Logins and the system's own helpers come and go.
+Result<Argv> programs_on(const NodeFacts& host) {
+  ERNSTFALL_TRY(Argv names, unit_names(host, "running-units"));
+  std::erase_if(names, [](const std::string& unit) {
+    return starts_with_any(unit, {"systemd-", "user@", "getty@", "serial-getty@", "ernstfall-"});
+  });
+  for (const NodeContainer& one : known_containers(host))
+    if (one.is_running) names.push_back(one.name);
+  return names;
+}
+
+}  // namespace
+
+Result<DrbdNodeState> DrbdFacts::running() const {
+  if (state && !state->observed()) return fail(Errc::io, "the resource {} is not up", resource);
+  return state;
+}
+
+// Without its module, DRBD has no version and no state.
+bool DrbdFacts::is_down() const {
+  return state ? !state->observed() : text("config") && text("unloaded");
+}
+
+// "# defined at /etc/drbd.d/r0.res:1"
+std::string DrbdFacts::config_file() const {
+  constexpr std::string_view kDefined = "# defined at ";
+  for (const std::string& line : known_lines("config"))
+    if (line.starts_with(kDefined)) return line.substr(0, line.rfind(':')).substr(kDefined.size());
+  return text("config") ? "/etc/drbd.conf" : "";
+}
+
+// "version: 8.4.11 (api:1/proto:86-101)"
+Result<std::string> DrbdFacts::version() const {
+  ERNSTFALL_TRY(const std::string said, word("version"));
+  const Argv words = split(said, ' ');
+  return words.size() > 1 ? words[1] : "";
+}
+
+// LINSTOR's satellites write their files anew at every change.
+bool DrbdFacts::is_managed_by(std::string_view manager) const {
+  if (manager == "linstor") return config_file().find("/linstor.d/") != std::string::npos;
+  return contains(known_lines("managers"), manager);
+}
+
+DrbdLog DrbdFacts::log() const {
+  DrbdLog found;
+  bool was_mounted_later = false;
+  for (const std::string& line : known_lines("log")) {  // the newest first
+    const auto has = [&line](const char* words) { return line.find(words) != std::string::npos; };
+    const auto at_s = parse_number<std::int64_t>(line.substr(0, line.find('.')));
+    if (!found.promoted_s && has("role( Secondary -> Primary )")) found.promoted_s = at_s;
+    if (at_s && has("pdsk( UpToDate -> "))
+      found.lost_copy_s.emplace(connection_in(line, is_version_8()), *at_s);
+    was_mounted_later = was_mounted_later || has("): mounted");
+    if (!was_mounted_later && has("Aborting journal")) found.has_aborted_journal = true;
+  }
+  return found;
+}
+
+const NodeFacts* ClusterFacts::find(const std::string& node) const {
+  return find_by(nodes, &NodeFacts::node, node);
+}
+
+std::map<std::string, std::string> ClusterFacts::unreachable() const {
+  std::map<std::string, std::string> reasons;
+  for (const NodeFacts& one : nodes)
+    if (one.is_silent()) reasons[one.node] = one.whole.error().what;
+  return reasons;
+}
+
+const DrbdNodeState* ClusterFacts::replica(const std::string& node) const {
+  const DrbdFacts* const member = find_by(drbd, &DrbdFacts::node, node);
+  return member != nullptr && member->state ? &*member->state : nullptr;
+}
+
+std::vector<const DrbdFacts*> ClusterFacts::resources(const std::string& node) const {
+  std::vector<const DrbdFacts*> found;
+  for (const auto* list : {&drbd, &other_drbd})
+    for (const DrbdFacts& one : *list)
+      if (node.empty() || one.node == node) found.push_back(&one);
+  return found;
+}
+
+Argv ClusterFacts::primaries() const {
+  Argv names;
+  for (const DrbdFacts& one : drbd)
+    if (one.is_primary()) names.push_back(one.node);
+  return names;
+}
+
+std::string ClusterFacts::primary() const {
+  const Argv names = primaries();
+  return names.size() == 1 ? names.front() : "";
+}
+
+const K8sFacts* ClusterFacts::k8s_that_answers() const {
+  for (const K8sFacts& api : k8s)
+    if (api.word("ready") == "ok") return &api;
+  for (const K8sFacts& api : k8s)
+    if (api.has("ready")) return &api;
+  return k8s.empty() ? nullptr : &k8s.front();
+}
+
+Result<UserPath> ClusterFacts::path() const {
+  const K8sFacts* api = k8s_that_answers();
+  Result<UserPath> found = path_of(cluster, primary());
+  if (api != nullptr && cluster.serves_from_pods()) found = api->path;
+  if (!found || nodes.size() < 2) return found;
+  std::map<std::string, Argv> nodes_by_program;
+  for (const NodeFacts& host : nodes) {
+    const Result<Argv> programs = programs_on(host);
+    // A silent node may run any of them too.
+    if (!programs) return found;
+    for (const std::string& name : *programs) nodes_by_program[name].push_back(host.node);
+  }
+  for (const auto& [name, hosts] : nodes_by_program)
+    if (hosts.size() == 1 && !contains(found->hops, &Hop::name, name))
+      found->only_on[hosts.front()].push_back(name);
+  return found;
+}
+
+NodeFacts host_facts(NodeFacts said) {
+  said.must_have({"clock", "kernel", "virtualization", "mounts", "space", "inodes", "fstab",
+                  "failed-units", "ext4-errors", "ours", "panic", "memory-errors", "watchdogs",
+                  "journal", "reboot-required", "time-sync", "boot-flaws"});
+  return said;
+}
+
+DrbdFacts drbd_facts(NodeFacts said, const DrbdConfig& drbd) {
+  said.must_have({"version", "events2", "options", "config", "adjust", "modules", "astray",
+                  "boot-service", "managers"});
+  DrbdFacts facts{std::move(said), drbd.resource, drbd.nodes};
+  facts.state = facts.text("events2").and_then(
+      [&drbd](const std::string& dump) { return parse_events2_dump(dump, drbd.resource); });
+  facts.options = facts.text("options").and_then(parse_resource);
+  facts.config = facts.text("config").and_then(parse_resource);
+  return facts;
+}
+
+K8sFacts k8s_facts(NodeFacts said, const Cluster& cluster, const std::string& primary) {
+  // A node without a key for the API tells of nothing.
+  if (!said.sections.empty())
+    said.must_have({"ready", "a-minute-ago", "nodes", "pods", "deployments", "claims",
+                    "persistent-volumes", "budgets"});
+  K8sFacts facts{ApiLists(std::move(said))};
+  if (cluster.serves_from_pods()) facts.path = path_through_pods(cluster, facts, primary);
+  if (facts.path) facts.hops = facts.path->hops;
+  return facts;
+}
+
+void add_surveyed_node(ClusterFacts& facts, const SshAccess& ssh, NodeFacts said) {
+  const Argv name = said.known_lines("name");
+  Node& node = facts.cluster.nodes.emplace_back();
+  node.name = said.node = name.empty() ? ssh.host : name.front();
+  node.ssh = ssh;
+  facts.nodes.push_back(std::move(said));
+}
+
+std::string separate_entry_point(const Cluster& cluster) {
+  const UserPath path = path_of(cluster);
+  const Hop* const entry = path.find(HopKind::entry);
+  if (entry == nullptr || entry->nodes.size() != 1) return {};
+  const Node& node = *cluster.find_node(entry->nodes.front());
+  return node.has_copy() || node.is_in_docker() ? "" : node.name;
+}
+
+Argv volume_mounts(const Cluster& cluster) {
+  Argv mounts;
+  for (const Cluster& view : cluster.each_resource())
+    if (view.drbd) mounts.push_back(view.drbd->mount);
+  return mounts;
+}
+
+}  // namespace ernstfall
