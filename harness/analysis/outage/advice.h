@@ -35,16 +35,21 @@ enum class Case : std::uint8_t {
   pod_not_ready,
   pods_stranded,
   wrong_backend,
+  maintenance,
+  certificate_expired,
   unexplained
 };
 inline constexpr std::size_t kCases = static_cast<std::size_t>(Case::unexplained) + 1;
 constexpr auto enum_names(Case) {
-  return std::array{
-      "healthy",       "degraded",      "split-brain",      "changing",        "entry-down",
-      "no-copy",       "drbd-down",     "disconnected",     "suspended",       "no-quorum",
-      "no-primary",    "failover",      "forced-promotion", "network",         "not-mounted",
-      "read-only",     "full",          "kubelet-stopped",  "service-stopped", "pod-not-ready",
-      "pods-stranded", "wrong-backend", "unexplained"};
+  return std::array{"healthy",          "degraded",      "split-brain",
+                    "changing",         "entry-down",    "no-copy",
+                    "drbd-down",        "disconnected",  "suspended",
+                    "no-quorum",        "no-primary",    "failover",
+                    "forced-promotion", "network",       "not-mounted",
+                    "read-only",        "full",          "kubelet-stopped",
+                    "service-stopped",  "pod-not-ready", "pods-stranded",
+                    "wrong-backend",    "maintenance",   "certificate-expired",
+                    "unexplained"};
 }
 static_assert(enum_names(Case{}).size() == kCases);
 

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "harness/analysis/check/gather.h"
 #include "harness/analysis/table/read_rows.h"
+#include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/run/run_missing.h"
