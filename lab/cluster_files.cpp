@@ -45,7 +45,7 @@ ServiceConfig service_of(const LabStore& store, const Topology& topology) {
   service.user = topology.service_user;
   service.password = {SecretRef::Kind::file, store.file("password").string()};
   for (const LabNode& node : topology.nodes)
-    if (topology.serves(node.name) && !topology.has_stock_k3s())
+    if (topology.in_pair(node.name) && !topology.has_stock_k3s())
       service.direct_urls[node.name] = topology.direct_url(node);
   // It verifies a password hash at every request, which a lab's node does slowly.
   if (topology.runs_opencloud) service.timeout = std::chrono::seconds(8);

@@ -161,10 +161,8 @@ Status Guests::flush_disks(Deadline deadline, const std::stop_token& stop) {
 }
 
 Status Guests::set_clocks(Deadline deadline, const std::stop_token& stop) {
-  return at_once(topology_.nodes, [&](const LabNode& node) -> Status {
-    if (node.machine == MachineKind::container) return {};  // it has this machine's
-    return set_clock(node.name, deadline, stop);
-  });
+  return at_once(topology_.nodes,
+                 [&](const LabNode& node) { return set_clock(node.name, deadline, stop); });
 }
 
 Status Guests::set_clock(const std::string& node, Deadline deadline, const std::stop_token& stop) {
@@ -263,16 +261,10 @@ Status Guests::make_service(Deadline deadline, const std::stop_token& stop) {
       all.push_back({node.name, "monitoring",
                      "enable prometheus.service\nsystemctl start prometheus.service\n"});
   if (topology_.service_name.empty()) return scripts(all, deadline, stop);
-  const auto has_volume =
-      std::find_if(topology_.nodes.begin(), topology_.nodes.end(), [this](const LabNode& node) {
-        return topology_.drbd_resource.empty() ? topology_.serves(node.name)
-                                               : node.name == topology_.drbd_primary;
-      });
-  if (!topology_.drbd_resource.empty())
-    all.push_back({topology_.drbd_primary, "service",
-                   "enable drbd-r0.service\nsystemctl start srv-cloud.mount\n"});
+  all.push_back({topology_.drbd_primary, "service",
+                 "enable drbd-r0.service\nsystemctl start srv-cloud.mount\n"});
   if (!topology_.runs_opencloud)
-    all.push_back({has_volume->name, "service",
+    all.push_back({topology_.drbd_primary, "service",
                    fmt::format("mkdir -p /srv/cloud/files/{}\n"
                                "printf '%s' {} > /srv/cloud/status.php\n"
                                "chmod 755 /srv/cloud\n"

@@ -28,7 +28,7 @@ Status Guests::make_k3s(Deadline deadline, const std::stop_token& stop) {
     if (managed) start(node, topology_.service_manager);
   }
   for (const LabNode& node : topology_.nodes) {
-    if (!is_stock && topology_.serves(node.name)) start(node.name, "volume-label.service");
+    if (!is_stock && topology_.in_pair(node.name)) start(node.name, "volume-label.service");
     if (topology_.runs_k3s(node.name))
       start(node.name, node.name == topology_.k3s->server ? "k3s.service" : "k3s-agent.service");
   }

@@ -1,7 +1,6 @@
 // lab_down: stops a lab's processes and optionally deletes its files.
 #include "lab/k3d/k3d_lab.h"
 #include "lab/lab.h"
-#include "lab/machines/container.h"
 #include "lab/machines/libvirt.h"
 #include "lab/store.h"
 
@@ -22,7 +21,6 @@ Status lab_down(const std::string& lab, bool purge) {
   if (const auto k3d = K3dLab::open(lab)) ERNSTFALL_CHECK(k3d->down(purge));
   for (const ProcessId& process : marked_processes(folder))
     ERNSTFALL_CHECK(kill_process(process, deadline));
-  remove_container_groups(lab);
   std::error_code ec;
   for (const auto& entry : fs::directory_iterator(folder, ec))
     if (entry.path().extension() == ".process" || entry.path().extension() == ".qmp")

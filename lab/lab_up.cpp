@@ -156,11 +156,8 @@ class BringUp {
         ERNSTFALL_CHECK(machine->cut_power(Deadline::after(seconds(10))));
       }
       ERNSTFALL_TRY(const std::string seed, node_seed(store_, topology_, node));
-      std::string initrd;  // a container has none and only gets the node's files
-      if (state_.machines[node.name].kind != MachineKind::container) {
-        const fs::path kernel = state_.machines[node.name].kernel;
-        ERNSTFALL_TRY(initrd, read_file(kernel / "initrd.img"));
-      }
+      ERNSTFALL_TRY(const std::string initrd,
+                    read_file(state_.machines[node.name].kernel + "/initrd.img"));
       // Concatenated archives: the first one's padding ends at a multiple of 512.
       ERNSTFALL_CHECK(
           write_file_atomic(store_.node_file(node.name, "initrd"), initrd + seed, 0600));

@@ -121,7 +121,7 @@ class NodeSeed {
     for (const LifeFile& file : of_hoster) add(file.path, file.content, file.mode);
     if (topology_.service_name.empty()) return {};
     ERNSTFALL_CHECK(copy("etc/ssl/cloud/ca.pem", store_.file("ca.pem"), 0644));
-    if (topology_.serves(node_.name)) ERNSTFALL_CHECK(add_service());
+    if (topology_.in_pair(node_.name)) ERNSTFALL_CHECK(add_service());
     const bool installs_ingress = topology_.has_stock_k3s() && node_.name == topology_.k3s->server;
     if (node_.name == topology_.ingress || installs_ingress) ERNSTFALL_CHECK(add_ingress());
     return {};
@@ -198,7 +198,7 @@ class NodeSeed {
     ERNSTFALL_TRY(const std::string certificate, read_file(store_.file("server.pem")));
     ERNSTFALL_TRY(const std::string key, read_file(store_.file("server.key")));
     add("etc/ssl/cloud/ingress.pem", certificate + key, 0600);
-    if (topology_.k3s && !topology_.k3s->stock && !topology_.drbd_resource.empty())
+    if (topology_.k3s && !topology_.k3s->stock)
       add("etc/haproxy/active", fmt::format("ACTIVE_ADDRESS={}\nOTHER_ADDRESS={}\n",
                                             topology_.find(topology_.drbd_primary)->address,
                                             topology_.find(topology_.drbd_secondary)->address));

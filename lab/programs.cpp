@@ -48,7 +48,6 @@ std::vector<Tool> tools_of_lab(const Topology& topology, bool as_root) {
   if (topology.libvirt || has({MachineKind::kvm, MachineKind::tcg}))
     tools.push_back({"qemu-img", "qemu-utils"});
   if (topology.libvirt) tools.push_back({"virsh", "libvirt-clients"});
-  if (has({MachineKind::container})) tools.push_back({"systemd-nspawn", "systemd-container"});
   if (topology.has_bmc()) tools.insert(tools.end(), kBmcTools.begin(), kBmcTools.end());
   return tools;
 }

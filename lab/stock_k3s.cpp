@@ -36,7 +36,6 @@ void stock_k3s_key(yaml::Keys& keys, LabK3s& k3s, const Topology& lab) {
   keys.mapping("stock", k3s.stock, visit,
                {"K3s as it comes, with a pod network, Traefik, CoreDNS and ServiceLB; needs `drbd`",
                 "HAProxy, and a pod that follows its volume"});
-  if (lab.drbd_resource.empty()) keys.refuse("stock", "stock: its volumes need \"drbd\"");
 }
 
 void add_stock_overlays(Topology& lab) {

@@ -92,8 +92,8 @@ Result<LabState> LabStore::state() const {
     for (const auto& [node, machine] : j.at("machines").items()) {
       MachineChoice& choice = state.machines[node];
       const std::string said = machine.at("kind");
-      for (const MachineKind kind : {MachineKind::kvm, MachineKind::uml, MachineKind::tcg,
-                                     MachineKind::libvirt, MachineKind::container})
+      for (const MachineKind kind :
+           {MachineKind::kvm, MachineKind::uml, MachineKind::tcg, MachineKind::libvirt})
         if (machine_kind_name(kind) == said) choice.kind = kind;
       choice.kernel = machine.at("kernel");
       choice.emulated = machine.value("emulated", false);

@@ -55,7 +55,15 @@ bool is_service_unit(const std::string& name) {
 constexpr const char* kAddresses = "^[0-9]+([.][0-9]+){3}$";
 
 // In the order of the enum.
-const std::vector<std::string> kMachineKinds{"auto", "kvm", "uml", "tcg", "libvirt", "container"};
+const std::vector<std::string> kMachineKinds{"auto", "kvm", "uml", "tcg", "libvirt"};
+
+void machine_key(Keys& keys, const char* key, MachineKind& kind, const About& about) {
+  if (keys.given(key) && keys.yaml(key).Scalar() == "container")
+    return keys.refuse(
+        key, fmt::format(
+                 "{}: the kind container is removed; leave this key out, or use the lab k3d", key));
+  keys.choice(key, kind, kMachineKinds, about);
+}
 
 class TopologyKeys {
  public:
@@ -79,9 +87,8 @@ class TopologyKeys {
           fmt::format("network: \"{}\" is not an IPv4 network of /8 to /29 that ends in .0; "
                       "expected one like 10.77.0.0/24",
                       elide(lab.network, 80)));
-    keys.choice("machines", machines_, kMachineKinds,
-                "what the nodes run on: `auto`, `kvm`, `uml`, `tcg`, `libvirt` or `container`, see "
-                "below");
+    machine_key(keys, "machines", machines_,
+                "what the nodes run on: `auto`, `kvm`, `uml`, `tcg` or `libvirt`, see below");
     libvirt(keys, lab);
     keys.boolean("nat", lab.nat,
                  "user-mode kernels get the modules for address translation, as with `k3s.stock`");
@@ -105,7 +112,7 @@ class TopologyKeys {
                 "`short`, for quick tests, or `default`: those that DRBD and Kubernetes come with");
     keys.enter("drbd", "a replicated pair", [&](Keys& inner) { drbd(inner, lab); });
     k3s(keys, lab);
-    keys.enter("service", "on the pair or in a pod; needs `drbd` or `k3s`",
+    keys.enter("service", "on the pair or in a pod; needs `drbd`",
                [&](Keys& inner) { service(inner, lab); });
     hoster(keys, lab);
     package_keys(keys, lab);
@@ -126,7 +133,7 @@ class TopologyKeys {
 
   void node(Keys& keys, LabNode& node, const Topology& lab) {
     node.machine = machines_;
-    keys.choice("machine", node.machine, kMachineKinds,
+    machine_key(keys, "machine", node.machine,
                 {"overrides `machines` for this node", "that of `machines`"});
     if ((node.machine == MachineKind::libvirt) != lab.libvirt.has_value())
       keys.refuse(
@@ -232,26 +239,17 @@ class TopologyKeys {
                      "its pods are evicted this much later (`tolerationSeconds`)");
       stock_k3s_key(inner, value, lab);
     };
-    keys.mapping("k3s", lab.k3s, visit,
-                 {"Kubernetes; without `drbd` only with `machines: container`", "none"});
+    keys.mapping("k3s", lab.k3s, visit, {"Kubernetes; needs `drbd`", "none"});
     if (!lab.k3s || keys.describing()) return;
-    for (const LabNode& node : lab.nodes) {
-      const bool is_container = node.machine == MachineKind::container;
-      if (lab.runs_drbd(node.name) && is_container)
-        return keys.refuse("k3s",
-                           fmt::format("k3s: {} is a container, which has no kernel of its own for "
-                                       "\"drbd\"",
-                                       node.name));
+    if (lab.drbd_resource.empty())
+      return keys.refuse(
+          "k3s", R"(k3s: its pod needs "drbd"; for Kubernetes without it, use the lab k3d)");
+    for (const LabNode& node : lab.nodes)
       if (lab.in_pair(node.name) && !lab.runs_k3s(node.name))
         return keys.refuse("k3s",
                            fmt::format("k3s: {} has the data and would run no pod; add it to "
                                        "\"agents\"",
                                        node.name));
-      if (lab.drbd_resource.empty() && !is_container)
-        return keys.refuse("k3s",
-                           "k3s: without \"drbd\" its nodes share the pods' volume: only with "
-                           "\"machines: container\"");
-    }
   }
 
   void drbd(Keys& keys, Topology& lab) {

@@ -14,7 +14,7 @@ namespace ernstfall {
 
 // What a lab machine runs on. `automatic` picks the first of KVM, a user-mode kernel and emulation
 // that works here.
-enum class MachineKind { automatic, kvm, uml, tcg, libvirt, container };
+enum class MachineKind { automatic, kvm, uml, tcg, libvirt };
 // As in topology files: "auto", "kvm" ...
 std::string_view machine_kind_name(MachineKind kind);
 
@@ -171,8 +171,6 @@ struct Topology {
   bool has_stock_k3s() const { return k3s && k3s->stock; }
   bool needs_nat() const { return nat || has_stock_k3s(); }
   bool runs_k3s(std::string_view node) const;
-  // Whether the service can run there. Where Kubernetes has no DRBD, its agents share a folder.
-  bool serves(std::string_view node) const;
   // Every node that runs the resource: the pair, then the diskless ones.
   std::vector<std::string> drbd_members() const;
   bool runs_drbd(std::string_view node) const;

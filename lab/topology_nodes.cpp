@@ -17,11 +17,6 @@ bool Topology::runs_k3s(std::string_view node) const {
                  std::find(k3s->agents.begin(), k3s->agents.end(), node) != k3s->agents.end());
 }
 
-bool Topology::serves(std::string_view node) const {
-  if (!drbd_resource.empty()) return in_pair(node);
-  return runs_k3s(node) && node != k3s->server;
-}
-
 const LabSite* Topology::site_of(std::string_view node) const {
   for (const LabSite& site : sites)
     if (contains(site.nodes, node)) return &site;

@@ -35,17 +35,18 @@ Result<std::filesystem::path> named_topology(const std::filesystem::path& named)
     return named;
   const auto names = pluck(list_shipped_topologies(), &ShippedTopology::name);
   if (contains(names, named.string())) return shipped_topologies() / (named.string() + ".yaml");
+  if (contains(Argv{"k3s", "k3s-opencloud", "owner-takeover"}, named.string()))
+    return fail(Errc::usage, "the lab {} is removed; use {}", named.string(),
+                named == "owner-takeover" ? "owner-k3s with drbd-reactor" : "k3d");
   return fail(Errc::usage, "there is no topology \"{}\"{}; expected a file, or one of {}",
               elide(named.string(), 80), yaml::suggestion(named.string(), names),
               join(names, ", "));
 }
 
 void add_kubernetes_packages(Topology& lab) {
-  std::vector<std::string> needed{"containerd", "runc",      "containernetworking-plugins",
-                                  "iptables",   "conntrack", "busybox-static"};
-  if (!lab.drbd_resource.empty()) needed.insert(needed.end(), {"openssl", "psmisc"});
-  for (const std::string& package : needed)
-    if (std::ranges::count(lab.packages, package) == 0) lab.packages.push_back(package);
+  for (const char* package : {"containerd", "runc", "containernetworking-plugins", "iptables",
+                              "conntrack", "busybox-static", "openssl", "psmisc"})
+    add_once(lab.packages, package);
 }
 
 void add_opencloud_overlays(Topology& lab) {
@@ -70,7 +71,7 @@ void make_room_for_opencloud(Topology& lab, const FixedSizes& fixed) {
   lab.service_user = "admin";
   if (!fixed.disk) lab.drbd_bytes = std::max(lab.drbd_bytes, kDiskBytes);
   for (LabNode& node : lab.nodes)
-    if (lab.serves(node.name) && !fixed.memory_by_address.contains(node.address))
+    if (lab.in_pair(node.name) && !fixed.memory_by_address.contains(node.address))
       node.memory_bytes = std::max(node.memory_bytes, kMemoryBytes);
 }
 

@@ -75,9 +75,6 @@ struct ProbeType {
   // Nonzero if it probes the service as users do. When two probes saw the same outage, the higher
   // rank wins.
   int service_rank = 0;
-  // The probe to run instead on the node named by the parameter `direct`, the syntax of earlier
-  // releases.
-  const ProbeType* direct = nullptr;
   bool per_resource = false;       // made once more for each of Cluster::further_resources()
   bool needs_login = false;        // it stores files
   bool works_with_client = false;  // see client_engine.h

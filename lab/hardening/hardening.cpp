@@ -17,7 +17,7 @@ std::vector<std::string> firewall_names() {
 std::string public_ports(const Topology& lab, const LabNode& node) {
   std::string ports = "22,80,443";
   if (contains(node.roles, "monitoring")) ports += ",9090";
-  if (lab.serves(node.name) && !lab.has_stock_k3s() && (lab.runs_opencloud || !lab.has_tls()))
+  if (lab.in_pair(node.name) && !lab.has_stock_k3s() && (lab.runs_opencloud || !lab.has_tls()))
     ports += ",9200,19200";
   return ports;
 }

@@ -7,7 +7,6 @@
 
 #include "harness/foundation/core/units.h"
 #include "lab/drbd_modules.h"
-#include "lab/machines/container.h"
 #include "lab/machines/libvirt.h"
 #include "lab/programs.h"
 
@@ -46,10 +45,6 @@ class Candidates {
       return run_lab_script({"kernels/with-nat", *kernel}, say_, stop_);
     }
     if (kind == MachineKind::libvirt) return kernel_for_virtual_machines();
-    if (kind == MachineKind::container) {
-      ERNSTFALL_CHECK(containers_work(stop_));
-      return std::string();
-    }
     if (kind == MachineKind::kvm) {
       ERNSTFALL_TRY(const std::string answer, run_lab_script({"kernels/kvm-works"}, say_, stop_));
       if (answer != "yes") return fail(Errc::unsupported, "{}", answer);
@@ -93,8 +88,6 @@ std::string_view kind_words(const MachineChoice& choice) {
       return "virtual, with KVM";
     case MachineKind::uml:
       return "user-mode kernels";
-    case MachineKind::container:
-      return "containers, on this machine's kernel";
     default:
       return "emulated: real, but slow";
   }
@@ -143,12 +136,9 @@ Result<MachineChoices> choose_machines(const Topology& topology, const Say& say,
   MachineChoices choices;
   Candidates candidates(topology, say, stop);
   for (const LabNode& node : topology.nodes) {
-    const bool any = node.machine == MachineKind::automatic;
     std::vector<std::string> reasons;
-    for (const MachineKind kind :
-         {MachineKind::kvm, MachineKind::uml, MachineKind::tcg, MachineKind::container}) {
-      // Containers share the host's kernel, so they are used only on request.
-      if (any ? kind == MachineKind::container : kind != node.machine) continue;
+    for (const MachineKind kind : {MachineKind::kvm, MachineKind::uml, MachineKind::tcg}) {
+      if (node.machine != MachineKind::automatic && node.machine != kind) continue;
       const Result<std::string>& kernel = candidates.kernel_for(kind);
       if (kernel) {
         choices.machines[node.name] = {kind, *kernel};

@@ -10,7 +10,6 @@ std::unique_ptr<Machine> make_machine(const LabStore& store, const Topology& top
   const MachineKind kind =
       found == state.machines.end() ? MachineKind::automatic : found->second.kind;
   if (kind == MachineKind::uml) return make_user_mode_machine(store, topology, node, state);
-  if (kind == MachineKind::container) return make_container_machine(store, topology, node, state);
   return make_qemu_machine(store, topology, node, state);
 }
 

@@ -50,9 +50,6 @@ std::unique_ptr<Machine> make_user_mode_machine(const LabStore& store, const Top
 std::unique_ptr<Machine> make_libvirt_machine(const LabStore& store, const Topology& topology,
                                               const LabNode& node, const LabState& state);
 
-std::unique_ptr<Machine> make_container_machine(const LabStore& store, const Topology& topology,
-                                                const LabNode& node, const LabState& state);
-
 // A unique address for each node's network card.
 std::string mac_address(const Topology& topology, const LabNode& node);
 

@@ -37,7 +37,7 @@ list(REMOVE_ITEM recommends util-linux openssh-client)
 list(TRANSFORM recommends REPLACE "^busybox-static$" "busybox-static | busybox")
 list(JOIN recommends ", " CPACK_DEBIAN_PACKAGE_RECOMMENDS)
 # Virtual machines with KVM instead of user-mode kernels, power controls, and what the lab stock-k3s compiles with.
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "qemu-system-x86, qemu-utils, libvirt-clients, ipmitool, openipmi, systemd-container, promtool | prometheus, make, gcc, flex, bison, bc, bash-completion")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "qemu-system-x86, qemu-utils, libvirt-clients, ipmitool, openipmi, promtool | prometheus, make, gcc, flex, bison, bc, bash-completion")
 
 set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/debian)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${scripts}/postinst ${scripts}/prerm ${scripts}/postrm)

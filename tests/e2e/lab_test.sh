@@ -23,10 +23,11 @@ ends_with_a_verdict() {
 result() { jq -e "$1" "$2/result.json" >/dev/null; }
 newest_run() { readlink -f "$1/latest"; }
 
-# The quick start's scenario. Its report is written by a second process, from the run folder alone.
+# The quick start's scenario. Its report is written again by a second process, from the run folder alone.
 test_kill_prod() {
   local runs=$work/runs run
-  "$program" record "$top/scenarios/kill-prod.yaml" --lab "$lab" --runs "$runs" 2>"$work/run.log" || die "exit $? of record"
+  "$program" run "$top/scenarios/kill-prod.yaml" --lab "$lab" --runs "$runs" >/dev/null 2>"$work/run.log" ||
+    [ $? -le 2 ] || die "the run ended without a verdict, or left the lab dirty"
   run=$(newest_run "$runs")
   "$program" report "$run" >"$work/run.out" 2>>"$work/run.log" || die "no report"
   cat "$work/run.out"

@@ -115,9 +115,8 @@ lab_test(trial_kubelet 900 trial ${with_registry} too_slow_for_its_probe outgrow
 lab_test(libvirt 450 libvirt LOAD machine COVERS lab/machines/libvirt harness/foundation/process/virsh)
 lab_test(timed_crash 900 timed_crash LOAD machine
          COVERS harness/execution/faults/node/timed_crash harness/execution/run/timed_crashes)
-lab_test(k3s 790 k3s COVERS harness/execution/faults/k8s/ lab/machines/container lab/topologies/k3s tests/e2e/faults-k3s)
+lab_test(k3s 790 k3s LOAD machine COVERS harness/execution/faults/k8s/ lab/topologies/k3s tests/e2e/faults-k3s)
 lab_test(quorum 630 quorum COVERS lab/drbd_modules lab/topologies/quorum tests/e2e/faults-drbd9)
-lab_test(owner_takeover 340 owner_takeover LOAD machine COVERS lab/topologies/owner-takeover)
 lab_test(stock_questions 1400 stock questions four_faults LOAD machine COVERS lab/topologies/stock-k3s)
 lab_test(stock_strands 1300 stock "strands evict-pod" "strands kill-pod" full_root_disk killed_in_drain LOAD machine
          COVERS harness/execution/faults/k8s/ harness/execution/run/recovery/steer_pods harness/execution/run/recovery/kubelet_limits)

@@ -11,6 +11,7 @@
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/stored.h"
 #include "harness/input/cluster/cluster.h"
+#include "harness/input/scenario/stored_scenario.h"
 
 namespace ernstfall {
 namespace {
@@ -41,7 +42,7 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
     return fail_at(Errc::usage, run_folder.string(),
                    "expected the folder of a run, such as runs/latest");
   ERNSTFALL_TRY(const Cluster cluster, load_cluster(run_folder / "cluster.yaml"));
-  ERNSTFALL_TRY(Scenario scenario, load_scenario(run_folder / "scenario.yaml", catalogue));
+  ERNSTFALL_TRY(Scenario scenario, load_stored_scenario(run_folder, catalogue));
   ERNSTFALL_TRY(const Json meta, read_json(run_folder / "meta.json"));
   // The copy in the run folder is called scenario.yaml whatever the scenario's own name is.
   if (const std::string name = text_of(meta, "scenario"); !name.empty()) scenario.name = name;

@@ -4,6 +4,7 @@
 #include "harness/analysis/assess/assessment.h"
 #include "harness/analysis/compare/sides.h"
 #include "harness/foundation/core/text.h"
+#include "harness/input/scenario/stored_scenario.h"
 
 namespace ernstfall {
 
@@ -18,7 +19,7 @@ Result<std::vector<AssessedRun>> read_assessed(const std::vector<std::filesystem
     AssessedRun assessed;
     const std::filesystem::path folder = run.folder;
     auto cluster = load_cluster(folder / "cluster.yaml");
-    auto scenario = load_scenario(folder / "scenario.yaml", catalogue);
+    auto scenario = load_stored_scenario(folder, catalogue);
     if (run.problem.empty() && !cluster) run.problem = to_string(cluster.error());
     if (run.problem.empty() && !scenario) run.problem = to_string(scenario.error());
     if (cluster) {

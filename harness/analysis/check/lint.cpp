@@ -83,24 +83,12 @@ LintOutcome::LintOutcome(const LintRule& judged, Look look, const LintFacts& fac
     state = State::passed;
 }
 
-namespace {
-
-// An `ignore` entry may quote a finding as an earlier release worded it.
-bool says_or_said(const Text& finding, const std::string& quoted) {
-  const std::string today = finding.english();
-  std::string earlier = replace_all(today, "if the link has", "if the line has");
-  earlier = replace_all(earlier, "the entry point at", "the entry at");
-  earlier = replace_all(earlier, "users' network path to", "users' way to");
-  return today.find(quoted) != std::string::npos || earlier.find(quoted) != std::string::npos;
-}
-
-}  // namespace
-
 void LintOutcome::ignore(std::vector<LintPlace>& places, const LintFacts& facts) {
   for (const IgnoredFinding& by : facts.cluster.ignored) {
     if (by.rule != rule->id) continue;
     const auto is_meant = [&by](const LintPlace& place) {
-      return (by.node.empty() || by.node == place.node) && says_or_said(place.what, by.what);
+      return (by.node.empty() || by.node == place.node) &&
+             place.what.english().find(by.what) != std::string::npos;
     };
     const auto meant = std::stable_partition(places.begin(), places.end(), std::not_fn(is_meant));
     if (meant == places.end()) continue;

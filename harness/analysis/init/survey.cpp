@@ -87,7 +87,7 @@ std::vector<std::string> internal_addresses(const std::string& nodes) {
   return all;
 }
 
-// With `transport: openssh` a file without a user means root.
+// The file names the user, because the nightly service may run under another login.
 SshAccess said_by_openssh(SshAccess typed) {
   if (typed.transport == Transport::openssh && typed.user.empty())
     if (const auto settings = ssh_settings(typed)) typed.user = settings->access.user;

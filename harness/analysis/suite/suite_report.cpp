@@ -208,7 +208,7 @@ Text clear_answer(const SuiteReport& report) {
 
 Result<SuiteReport> load_suite(const fs::path& folder, const Catalogue& catalogue) {
   ERNSTFALL_TRY(SuiteState state, read_suite(folder));
-  ERNSTFALL_TRY(Scenario scenario, load_scenario(folder / "scenario.yaml", catalogue));
+  ERNSTFALL_TRY(Scenario scenario, load_stored_scenario(folder, catalogue));
   if (!state.scenario.empty()) scenario.name = state.scenario;
   if (state.runs.size() > kMaxRunsInSuite)
     return fail_at(Errc::corrupt, folder.string(), "more than {} runs", kMaxRunsInSuite);

@@ -39,7 +39,7 @@ std::string kubernetes_text(const LabK3s& k3s) {
 
 std::string node_text(const Topology& lab, const LabNode& node) {
   std::string text = fmt::format("  {}: {{address: {}", node.name, node.address);
-  const bool sized_for_opencloud = lab.runs_opencloud && lab.serves(node.name);
+  const bool sized_for_opencloud = lab.runs_opencloud && lab.in_pair(node.name);
   if (!sized_for_opencloud && node.memory_bytes != LabNode().memory_bytes)
     text += fmt::format(", memory: {}MiB", node.memory_bytes >> 20U);
   if (node.firewall != LabFirewall::none) text += ", firewall: " + firewall_name(node.firewall);

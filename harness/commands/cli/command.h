@@ -35,7 +35,6 @@ void add_consent_options(CLI::App& command, Consent& consent);
 
 void add_lab(CLI::App& app, Context& context);          // lab_command.cpp
 bool passes_a_command_on(int argc, char** argv);        // lab ssh, lab exec
-void add_record(CLI::App& app, Context& context);       // record_command.cpp
 void add_check(CLI::App& app, Context& context);        // check_command.cpp
 void add_init(CLI::App& app, Context& context);         // init_command.cpp
 void add_validate(CLI::App& app, Context& context);     // validate_command.cpp: validate, schema

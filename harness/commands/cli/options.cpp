@@ -9,7 +9,7 @@ bool takes_default_cluster(const CLI::App& command) {
   const std::string& name = command.get_name();
   if (name == "assess") return command.count("run") == 0;
   if (name == "run") return command.count("--resume") == 0;
-  return name != "heal" && name != "validate" && name != "record";
+  return name != "heal" && name != "validate";
 }
 
 void add_language_option(CLI::App& command, Language& language) {

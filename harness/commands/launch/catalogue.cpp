@@ -21,8 +21,7 @@ Catalogue gather() {
                                 fault->destructive || fault->only_by_name});
   for (const ProbeType* probe : all_probes())
     catalogue.probes.push_back(
-        {probe->name, probe->summary, copy(probe->params), probe->needs_node, false, false,
-         probe->direct != nullptr ? probe->direct->name : std::string_view()});
+        {probe->name, probe->summary, copy(probe->params), probe->needs_node});
   catalogue.loads.push_back(kLedgerWebdav);
   catalogue.loads.push_back(kCanaryBlock);
   for (const CheckType* check : all_checks())

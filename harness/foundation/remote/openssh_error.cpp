@@ -92,6 +92,9 @@ Error openssh_error(std::string_view messages, const std::string& where,
   error.what = elide(error.what, 300);
   if (error.code == Errc::host_key) error.what = host_key_problem(messages, settings);
   if (error.code == Errc::auth) error.what += "; " + login_hint(settings);
+  if (error.code == Errc::auth && settings.access.transport == Transport::openssh &&
+      settings.access.user != "root")
+    error.what += "; to log in as root, write `user: root`";
   return error;
 }
 

@@ -65,26 +65,15 @@ void nights_keys(Keys& keys, NightsConfig& nights) {
                "it only compares the disks, unless the cluster is `disposable`");
 }
 
-// Keys keep their meaning from earlier releases, where `openssh` used the user root and port 22
-// meant the port in ssh_config.
-void keep_meaning(Keys& keys, SshAccess& ssh) {
-  if (ssh.transport != Transport::openssh) return;
-  if (keys.reading() && !keys.given("user") && ssh.user.empty()) ssh.user = "root";
-  if (keys.reading() && ssh.port == 22) ssh.port = 0;
-  if (keys.writing() && ssh.user.empty()) keys.write("user", "");
-}
-
 void ssh_keys(Keys& keys, SshAccess& ssh) {
   keys.choice("transport", ssh.transport, {"libssh2", "openssh", "local", "auto", "docker"},
               "`auto` uses libssh2 if it can match `ssh`, otherwise `openssh`; `local` is this "
               "machine; `docker` is the container that `host` names");
   keys.text("host", ssh.host, address_format(),
             {"host name, address or ssh_config alias", "`address`"});
-  keys.integer("port", ssh.port, 1, 65535,
-               {"with `transport: openssh`, 22 defers to ssh_config",
-                "as `ssh` would; with `identity` alone, `22`"});
+  keys.integer("port", ssh.port, 1, 65535, {"", "as `ssh` would; with `identity` alone, `22`"});
   keys.text("user", ssh.user, yaml::free_text(),
-            {"", "as `ssh` would; with `identity` alone, or with `transport: openssh`, `root`"});
+            {"", "as `ssh` would; with `identity` alone, `root`"});
   keys.path("identity", ssh.identity_file,
             {"private key file, readable only by you; used alone (no `ssh_config` or `transport: "
              "openssh`), it bypasses your ssh_config",
@@ -97,7 +86,6 @@ void ssh_keys(Keys& keys, SshAccess& ssh) {
   if (ssh.transport == Transport::libssh2 || ssh.transport == Transport::local)
     keys.refuse("ssh_config", "ssh_config: not with transport: libssh2 or local");
   keys.duration("connect_timeout", ssh.connect_timeout, std::chrono::milliseconds(1), "");
-  keep_meaning(keys, ssh);
 }
 
 // A control that does not tell the nodes apart would cut the wrong machine's power.

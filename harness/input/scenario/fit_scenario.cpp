@@ -22,11 +22,9 @@ struct Word {
   bool needs_primary = false;  // right only while DRBD's roles are those of the cluster file
 };
 
-// Cluster files older than placeholders may have no roles: shipped scenarios named nodes then.
-Found node_for(const Cluster& cluster, std::string_view role, std::string_view earlier_name) {
-  if (std::string name = node_with_role(cluster, role); !name.empty()) return name;
-  if (cluster.find_node(earlier_name) != nullptr) return std::string(earlier_name);
-  return std::nullopt;
+Found node_for(const Cluster& cluster, std::string_view role) {
+  const std::string name = node_with_role(cluster, role);
+  return name.empty() ? Found() : name;
 }
 
 // In Docker, the first two nodes that may run the service stand for the pair.
@@ -37,22 +35,22 @@ Found serving_node(const Cluster& cluster, int skipped) {
 }
 
 Found ingress(const Cluster& cluster) {
-  const Found found = node_for(cluster, "ingress", "load");
-  return found || !cluster.is_in_docker() ? found : node_for(cluster, "control", {});
+  const Found found = node_for(cluster, "ingress");
+  return found || !cluster.is_in_docker() ? found : node_for(cluster, "control");
 }
 
 Found primary(const Cluster& cluster) {
   if (cluster.is_in_docker()) return serving_node(cluster, 0);
-  return node_for(cluster, "drbd-primary", "prod");
+  return node_for(cluster, "drbd-primary");
 }
 
 Found standby(const Cluster& cluster) {
   if (cluster.is_in_docker()) return serving_node(cluster, 1);
-  return node_for(cluster, "drbd-secondary", "mirror");
+  return node_for(cluster, "drbd-secondary");
 }
 
 Found second_ingress(const Cluster& cluster) {
-  const Found first = node_for(cluster, "ingress", {});
+  const Found first = node_for(cluster, "ingress");
   for (const Node& node : cluster.nodes)
     if (node.has_role("ingress") && node.name != first) return node.name;
   return std::nullopt;
@@ -113,9 +111,9 @@ constexpr std::array kWords{
     Word{"second-ingress", "the second ingress", "second node with the role `ingress`",
          second_ingress},
     Word{"control", "the control node", "node with the role `control`",
-         [](const Cluster& cluster) { return node_for(cluster, "control", "load"); }},
+         [](const Cluster& cluster) { return node_for(cluster, "control"); }},
     Word{"monitoring", "the monitoring node", "node with the role `monitoring`",
-         [](const Cluster& cluster) { return node_for(cluster, "monitoring", "dash"); }},
+         [](const Cluster& cluster) { return node_for(cluster, "monitoring"); }},
     Word{"nodes", "every node that is not protected", "node that is not `protected`",
          unprotected_nodes, true},
     Word{"resource", "the DRBD resource", kNoDrbd, of_drbd<&DrbdConfig::resource>},
@@ -376,8 +374,6 @@ Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
 
 Result<std::vector<OperatorStep>> fit_steps(std::vector<OperatorStep> steps, Cluster cluster,
                                             const std::string& primary_now) {
-  Node* usual = find_by(cluster.nodes, &Node::name, primary(cluster).value_or(""));
-  if (usual != nullptr) add_once(usual->roles, "drbd-primary");
   cluster = with_primary(cluster, primary_now);
   Fitting fitting(cluster.source, cluster);
   fitting.steps(steps);
@@ -395,7 +391,10 @@ Cluster usual_cluster() {
   cluster.name = "any";
   for (const char* name : {"prod", "mirror", "load", "dash"})
     cluster.nodes.emplace_back().name = name;
-  cluster.nodes[2].roles = cluster.nodes[3].roles = {"ingress"};
+  cluster.nodes[0].roles = {"drbd-primary"};
+  cluster.nodes[1].roles = {"drbd-secondary"};
+  cluster.nodes[2].roles = {"ingress", "control"};
+  cluster.nodes[3].roles = {"ingress", "monitoring"};
   cluster.drbd = DrbdConfig{"r0", {"prod", "mirror"}};
   cluster.service.emplace().units = {"cloud.service"};
   cluster.service->pods = PodSelection{.selector = "app=cloud"};

@@ -1,4 +1,5 @@
 // param_keys: names of a catalogue in a scenario file, and the parameters that follow from them.
+#include "harness/foundation/core/lists.h"
 #include "harness/input/config/json_value.h"
 #include "harness/input/scenario/scenario_keys.h"
 
@@ -23,8 +24,8 @@ void read_param(Keys& with, const ParamSpec& spec, Params& params) {
 void read_params(Keys& keys, const CatalogueEntry& entry, Params& params,
                  const std::string& varied) {
   const bool given = keys.given("with");
-  Keys with(given ? keys.yaml("with") : YAML::Node(YAML::NodeType::Map),
-            fmt::format("the parameters of {}", entry.name), keys.problems());
+  const YAML::Node written = given ? keys.yaml("with") : YAML::Node(YAML::NodeType::Map);
+  Keys with(written, fmt::format("the parameters of {}", entry.name), keys.problems());
   for (const ParamSpec& spec : entry.params)
     if (spec.name == varied)
       with.refuse(spec.name,
@@ -34,6 +35,10 @@ void read_params(Keys& keys, const CatalogueEntry& entry, Params& params,
     else if (spec.required)
       (given ? with : keys)
           .refuse(fmt::format("{} needs the parameter \"{}\"", entry.name, spec.name));
+  for (const RemovedParam& removed : kRemovedParams)
+    if (removed.entry == entry.name && !contains(entry.params, &ParamSpec::name, removed.name) &&
+        written.IsMap() && written[std::string(removed.name)].IsDefined())
+      with.refuse(removed.name, fmt::format("{} is removed; {}", removed.name, removed.instead));
   with.finish();
 }
 

@@ -306,10 +306,9 @@ struct CatalogueEntry {
   std::string_view name;
   std::string_view summary;
   std::vector<ParamSpec> params;
-  bool needs_node = false;       // `on:` is required
-  bool destructive = false;      // never matches a soak pattern
-  bool needs_drbd = false;       // a load: writes to the replicated volume, and not to the service
-  std::string_view direct = {};  // a probe: see ProbeType::direct
+  bool needs_node = false;   // `on:` is required
+  bool destructive = false;  // never matches a soak pattern
+  bool needs_drbd = false;   // a load: writes to the replicated volume, and not to the service
 };
 struct Catalogue {
   std::vector<CatalogueEntry> faults;

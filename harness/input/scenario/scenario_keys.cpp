@@ -117,13 +117,6 @@ void probe_keys(Keys& keys, ProbeSpec& probe, const Catalogue& catalogue) {
   if (probe.rate_hz > 0) keys.refuse("rate_max", "rate_max: not beside \"rate\"");
   keys.duration("timeout", probe.timeout, kTick, {"per request", "the probe's own"});
   param_keys(keys, entry, probe.params);
-  if (const auto direct = probe.params.find("direct");
-      keys.reading() && entry != nullptr && direct != probe.params.end() &&
-      !entry->direct.empty() && !direct->second.text.empty()) {
-    probe.probe = entry->direct;
-    probe.on = direct->second.text;
-    probe.params.erase(direct);
-  }
   entry_schema(keys, "probe", catalogue.probes, false);
 }
 

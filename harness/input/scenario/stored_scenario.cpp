@@ -2,10 +2,34 @@
 #include "harness/input/scenario/stored_scenario.h"
 
 #include "harness/foundation/core/files.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/step_secrets.h"
 #include "harness/input/cluster/stored_cluster.h"
+#include "harness/input/scenario/scenario_keys.h"
 
 namespace ernstfall {
+
+namespace {
+
+// Earlier releases stored parameters that a scenario file may no longer have.
+Result<Scenario> parse_stored_scenario(const std::string& text, const std::filesystem::path& file,
+                                       Catalogue catalogue) {
+  for (const RemovedParam& removed : kRemovedParams)
+    for (auto* entries : {&catalogue.faults, &catalogue.probes})
+      if (CatalogueEntry* entry = find_by(*entries, &CatalogueEntry::name, removed.entry))
+        entry->params.push_back({removed.name, ParamValue::Kind::text, "", false, ""});
+  ERNSTFALL_TRY(Scenario scenario, parse_scenario(text, file, catalogue));
+  for (FaultStep& step : scenario.faults) step.params.erase("pause_max");
+  for (ProbeSpec& probe : scenario.probes)
+    if (const auto direct = probe.params.extract("direct");
+        direct && !direct.mapped().text.empty()) {
+      probe.probe = "http.direct";
+      probe.on = direct.mapped().text;
+    }
+  return scenario;
+}
+
+}  // namespace
 
 Scenario with_masked_steps(Scenario scenario, const Argv& public_words) {
   if (!scenario.attended) return scenario;
@@ -24,11 +48,19 @@ Status store_suite_scenario(const std::filesystem::path& folder, const Scenario&
   return write_file_atomic(file, masked);
 }
 
+Result<Scenario> load_stored_scenario(const std::filesystem::path& folder,
+                                      const Catalogue& catalogue) {
+  const std::filesystem::path file = folder / "scenario.yaml";
+  ERNSTFALL_TRY(const std::string text, yaml::read_config(file));
+  return parse_stored_scenario(text, file, catalogue);
+}
+
 Result<Scenario> load_whole_scenario(const std::filesystem::path& folder,
                                      const Catalogue& catalogue) {
   const std::filesystem::path file = folder / "scenario.yaml";
   const Result<std::string> whole = read_file(private_twin(file));
-  return whole ? parse_scenario(*whole, file, catalogue) : load_scenario(file, catalogue);
+  return whole ? parse_stored_scenario(*whole, file, catalogue)
+               : load_stored_scenario(folder, catalogue);
 }
 
 }  // namespace ernstfall

@@ -41,25 +41,17 @@ TEST_F(MachineKinds, MayDifferBetweenNodes) {
 }
 
 TEST_F(MachineKinds, KubernetesWantsAVolume) {
-  const auto lab = load("machines: container\nk3s: {server: load}\n");
-  ASSERT_TRUE(lab) << to_string(lab.error());
-  EXPECT_TRUE(lab->serves("prod"));
-  EXPECT_FALSE(lab->serves("load"));
   const auto refusal = [this](const std::string& keys) {
     const auto refused = load(keys);
     return refused ? std::string("not refused") : refused.error().what;
   };
-  EXPECT_NE(refusal("k3s: {server: load}\n").find("only with \"machines: container\""),
-            std::string::npos);
-  EXPECT_NE(refusal("machines: container\nk3s: {server: loat}\n").find("load"), std::string::npos);
-  EXPECT_NE(refusal("machines: container\nk3s: {server: load}\n"
-                    "drbd: {resource: r0, primary: prod, secondary: load}\n")
-                .find("no kernel of its own"),
-            std::string::npos);
+  EXPECT_NE(refusal("k3s: {server: load}\n").find("needs \"drbd\""), std::string::npos);
+  EXPECT_NE(refusal("k3s: {server: loat}\n").find("load"), std::string::npos);
+  EXPECT_NE(refusal("machines: container\n").find("use the lab k3d"), std::string::npos);
   const std::string drbd = "drbd: {resource: r0, primary: prod, secondary: load}\n";
   const auto replicated = load("k3s: {server: load, agents: [prod]}\n" + drbd);
   ASSERT_TRUE(replicated) << to_string(replicated.error());
-  EXPECT_TRUE(replicated->serves("load"));  // it has the data
+  EXPECT_TRUE(replicated->in_pair("load"));  // it has the data
   EXPECT_NE(refusal("k3s: {server: load, agents: [load]}\n" + drbd).find("is the server"),
             std::string::npos);
   EXPECT_NE(refusal("k3s: {server: load, agents: [pord]}\n" + drbd).find("no node \"pord\""),
@@ -73,11 +65,16 @@ TEST(Topologies, ShippedOnesAreFoundByName) {
   ASSERT_TRUE(lab) << to_string(lab.error());
   EXPECT_TRUE(lab->runs_k3s("mirror"));
   EXPECT_FALSE(lab->runs_k3s("dash"));
-  EXPECT_FALSE(lab->serves("load"));
+  EXPECT_FALSE(lab->in_pair("load"));
   const auto typo = named_topology("ownr");
   ASSERT_FALSE(typo);
   EXPECT_NE(typo.error().what.find("owner"), std::string::npos);
   EXPECT_EQ(*named_topology("./owner"), "./owner");  // a file
+}
+
+TEST(Topologies, RemovedOnesNameTheirSuccessor) {
+  EXPECT_EQ(named_topology("k3s").error().what, "the lab k3s is removed; use k3d");
+  EXPECT_NE(named_topology("owner-takeover").error().what.find("use owner-k3s"), std::string::npos);
 }
 
 // Its modules fit that kernel alone.

@@ -38,7 +38,6 @@ packages: [runc, jq]
 
 TEST(ImpliedByTopology, ListedOverlaysAreNotRepeated) {
   EXPECT_EQ(load_topology(*named_topology("opencloud"))->overlays.size(), 1U);
-  EXPECT_EQ(load_topology(*named_topology("k3s-opencloud"))->overlays.size(), 3U);
 }
 
 }  // namespace

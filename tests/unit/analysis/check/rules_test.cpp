@@ -271,10 +271,10 @@ TEST(LintRules, WhatTheOwnerIgnoresCountsAgainAfterItsDay) {
   EXPECT_EQ(after.no_longer_ignored.size(), 1U);
 }
 
-TEST(LintRules, WhatWasIgnoredInEarlierWordsStaysIgnored) {
-  for (const auto& [quoted, state] : {std::pair("if the line has 20", State::ignored),
+TEST(LintRules, AnIgnoredFindingIsQuotedInItsPresentWords) {
+  for (const auto& [quoted, state] : {std::pair("if the line has 20", State::found),
                                       {"if the link has 20", State::ignored},
-                                      {"if the line has 50", State::found}}) {
+                                      {"if the link has 50", State::found}}) {
     LintWorld world("home");
     ASSERT_TRUE(world.plant("prod", "drbd", "size:262100", "size:20971520"));
     world.cluster().ignored = {{"drbd.long-resync", "", quoted, "known", "2099-01-01"}};

@@ -1,4 +1,4 @@
-// releases_test: what was written for an earlier release, and what it stored, works unchanged.
+// releases_test: what an earlier release stored works unchanged, and so does what was written for it, unless the error names the upgrade step.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -64,7 +64,13 @@ TEST_P(Releases, EveryFileIsValidAndEveryFaultCanBePlanned) {
   };
   expect_valid(files("scenarios", "scenarios"), 40);
   expect_valid(files("lab/topologies", "scenarios"), 14);
-  expect_valid(files("lab/topologies", "topologies"), 2);
+  Argv topologies = files("lab/topologies", "topologies");
+  std::erase_if(topologies, [this](const std::string& file) {
+    if (!fs::path(file).filename().string().starts_with("k3s")) return false;
+    EXPECT_THAT(run({"validate", file}).out, HasSubstr("use the lab k3d"));
+    return true;
+  });
+  expect_valid(topologies, 2);
   expect_valid(files("tests", "topologies"), 1);
   expect_valid(files("tests", "good"), 1);
 }
@@ -194,29 +200,74 @@ TEST_P(Release140, ItsMemoryKeepsWhatWasSurvived) {
 }
 INSTANTIATE_TEST_SUITE_P(Of, Release140, ::testing::Values("90ee11b"));
 
-// 2dfb1ce asked a node past the ingress with a parameter of http.get.
-TEST_F(Program, TheOlderWordsForAPageAtANodeAreUnderstood) {
+class RemovedWords : public Releases {
+ protected:
+  void replace_in(const std::string& file, const std::string& old, const std::string& with) const {
+    const std::string text = read_file(at(file)).value();
+    ASSERT_THAT(text, HasSubstr(old));
+    ASSERT_TRUE(write_file_atomic(at(file), replace_all(text, old, with)));
+  }
+  Json result_of(const std::string& folder) {
+    const ProcessResult result = run({"recheck", at(folder), "--json"});
+    EXPECT_THAT(result.err, IsEmpty());
+    Json now = Json::parse(result.out)["result"];
+    now.erase("environment");  // it quotes the files
+    return now;
+  }
+};
+
+TEST_P(RemovedWords, PauseMaxIsRefusedExceptInAStoredRun) {
+  const std::string folder = "runs/20270104T185302Z-rehearsal";
+  const Json before = result_of(folder);
+  replace_in(folder + "/scenario.yaml", "    hold: \"900s\"\n",
+             "    hold: \"900s\"\n    with: {pause_max: 20s}\n");
+  EXPECT_EQ(result_of(folder), before);
+  EXPECT_THAT(run({"validate", at(folder + "/scenario.yaml")}).out,
+              HasSubstr("pause_max is removed; it had no effect, so delete it"));
+}
+
+TEST_P(RemovedWords, DirectIsRefusedExceptInAStoredRun) {
+  const std::string folder = "runs/20270104T185346Z-kill-service";
+  const std::string file = folder + "/scenario.yaml";
+  const std::string today = "  - {probe: http.direct, id: past, on: atlas}\n";
+  replace_in(file, "probes:\n", "probes:\n" + today);
+  const Json before = result_of(folder);
+  replace_in(file, today, "  - {probe: http.get, id: past, with: {direct: atlas}}\n");
+  EXPECT_EQ(result_of(folder), before);
+  EXPECT_THAT(run({"validate", at(file)}).out,
+              HasSubstr("direct is removed; use the probe http.direct"));
+}
+
+TEST_P(RemovedWords, OpensshStillOpensInAStoredRun) {
+  const std::string folder = "runs/20270104T185346Z-kill-service";
+  const Json before = result_of(folder);
+  replace_in(folder + "/cluster.yaml", "transport: \"auto\"", "transport: \"openssh\"");
+  EXPECT_EQ(result_of(folder), before);
+}
+INSTANTIATE_TEST_SUITE_P(Of, RemovedWords, ::testing::Values("90ee11b"));
+
+TEST_F(Program, NamesOfNodesAreNoRoles) {
   const std::string cluster =
-      write("home.yaml",
-            "cluster: home\nnodes:\n  prod: {address: 192.0.2.11}\n  mirror: {address: "
-            "192.0.2.12}\nservice:\n  url: http://192.0.2.10/\n"
-            "  direct: {prod: \"http://192.0.2.11/\"}\n")
+      write("home.yaml", "cluster: home\nnodes:\n  prod: {address: 192.0.2.11}\n").string();
+  const std::string scenario =
+      write("s.yaml",
+            "title: t\nfaults: [{fault: node.reboot, on: \"{primary}\", hold: 1s}]\nprobes: []\n")
           .string();
-  const auto validate = [&](const std::string& node) {
-    const std::string probe =
-        "{probe: http.get, id: past, rate: 2Hz, with: {path: /x, direct: " + node +
-        ", contains: y}}";
-    const std::string scenario =
-        write("past.yaml", "title: t\nfaults: []\nprobes:\n  - probe: http.get\n  - " + probe)
-            .string();
-    return run({"validate", scenario, "--cluster", cluster});
-  };
-  EXPECT_EQ(validate("prod").exit_code, 0) << validate("prod").out;
-  const ProcessResult other = validate("mirror");
-  EXPECT_EQ(other.exit_code, 64);
-  EXPECT_THAT(other.out, HasSubstr("past.yaml:5:"));
-  EXPECT_THAT(other.out, HasSubstr("http.direct has nothing to watch on mirror"));
-  EXPECT_THAT(created(), IsEmpty());
+  EXPECT_THAT(run({"validate", scenario, "--cluster", cluster}).out,
+              HasSubstr("has no node with the role `drbd-primary`"));
+}
+
+TEST_F(Program, ALabOfARemovedKindCanBeTakenDown) {
+  const fs::path lab = folder_.path() / "cache/ernstfall/labs/old";
+  fs::create_directories(lab);
+  ASSERT_TRUE(write_file_atomic(
+      lab / "topology.yaml", "lab: old\nmachines: container\nnodes: {a: {address: 10.77.0.11}}\n"));
+  const auto machine = LocalProcess::start(
+      {.argv = {"sleep", "60"}, .extra_env = {{"ERNSTFALL_LAB_FOLDER", lab.string()}}});
+  ASSERT_TRUE(machine);
+  EXPECT_EQ(run({"lab", "down", "--lab", "old", "--purge"}).exit_code, 0);
+  EXPECT_FALSE(fs::exists(lab));
+  EXPECT_TRUE((*machine)->wait(Deadline::after(std::chrono::seconds(10)), {}));
 }
 
 }  // namespace

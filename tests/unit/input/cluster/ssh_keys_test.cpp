@@ -1,5 +1,5 @@
 // ssh_keys_test: which host, port and user a node's `ssh:` means, whatever the user's ssh_config
-// says, and that files of earlier releases mean what they meant.
+// says.
 #include <gtest/gtest.h>
 
 #include "harness/foundation/core/files.h"
@@ -37,15 +37,14 @@ class SshKeys : public ::testing::Test {
                                             "  User watch\n  IdentityFile /nowhere\n");
 };
 
-TEST_F(SshKeys, KeepTheirMeaningFromEarlierReleases) {
+TEST_F(SshKeys, AKeyAloneBypassesSshConfigExceptWithOpenssh) {
   ASSERT_TRUE(written_);
   EXPECT_EQ(reached("identity: key"), "root@atlas:22");
   EXPECT_EQ(reached("identity: key, transport: libssh2, known_hosts: k"), "root@atlas:22");
   EXPECT_EQ(reached("identity: key, user: me, port: 23, host: borg"), "me@borg:23");
-  // There ssh_config held but for the user.
   const std::string openssh = "transport: openssh, ssh_config: config";
-  EXPECT_EQ(reached(openssh), "root@192.0.2.1:2222");
-  EXPECT_EQ(reached(openssh + ", port: 22, identity: key"), "root@192.0.2.1:2222");
+  EXPECT_EQ(reached(openssh), "watch@192.0.2.1:2222");
+  EXPECT_EQ(reached(openssh + ", port: 22, identity: key"), "watch@192.0.2.1:22");
   EXPECT_EQ(reached(openssh + ", port: 23, user: me"), "me@192.0.2.1:23");
   EXPECT_EQ(reached(openssh + ", user: \"\""), "watch@192.0.2.1:2222");
 }

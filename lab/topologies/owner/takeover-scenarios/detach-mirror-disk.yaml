@@ -1,1 +1,0 @@
-../../../../scenarios/detach-mirror-disk.yaml

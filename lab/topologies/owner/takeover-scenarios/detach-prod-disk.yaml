@@ -1,1 +1,0 @@
-../../../../scenarios/detach-prod-disk.yaml

@@ -1,1 +1,0 @@
-../../failover/scenarios/freeze-prod.yaml

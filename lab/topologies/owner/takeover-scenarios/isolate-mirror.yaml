@@ -1,1 +1,0 @@
-../../../../scenarios/isolate-mirror.yaml

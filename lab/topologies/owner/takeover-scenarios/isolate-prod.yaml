@@ -1,1 +1,0 @@
-../../failover/scenarios/isolate-prod.yaml

@@ -1,1 +1,0 @@
-../../../../scenarios/kill-control.yaml

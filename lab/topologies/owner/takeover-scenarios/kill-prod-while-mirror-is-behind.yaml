@@ -1,1 +1,0 @@
-../../../../scenarios/kill-prod-while-mirror-is-behind.yaml

@@ -1,1 +1,0 @@
-../../../../scenarios/kill-prod.yaml

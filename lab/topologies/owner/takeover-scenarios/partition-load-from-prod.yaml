@@ -1,1 +1,0 @@
-../../../../scenarios/partition-load-from-prod.yaml

@@ -1,1 +1,0 @@
-../../../../scenarios/partition-prod-from-mirror.yaml

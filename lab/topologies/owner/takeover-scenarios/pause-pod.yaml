@@ -1,1 +1,0 @@
-../../../../scenarios/pause-pod.yaml

@@ -1,1 +1,0 @@
-../../../../scenarios/power-cycle-prod.yaml

@@ -1,1 +1,0 @@
-../../../../scenarios/reboot-mirror.yaml
