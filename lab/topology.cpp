@@ -8,10 +8,10 @@
 #include <optional>
 #include <set>
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/text.h"
 #include "harness/input/cluster/cluster_keys.h"
 #include "lab/hardening/hardening.h"
-#include "lab/ipv4.h"
 #include "lab/k3d/k3d_key.h"
 #include "lab/stock_k3s.h"
 #include "lab/topology_drbd.h"
@@ -80,8 +80,11 @@ class TopologyKeys {
     keys.text("network", lab.network, {yaml::text_like("^[0-9.]+[.]0/[0-9]+$")},
               "IPv4, /8 to /29, ending in `.0`; the host takes the first address. Visible only in "
               "the lab's network namespace");
-    network_ = parse_network(lab.network);
-    if (!network_)
+    const int prefix = parse_number<int>(lab.prefix_length()).value_or(0);
+    // The host's address is formed by replacing the last number with 1.
+    if (prefix >= 8 && prefix <= 29 && lab.network.find(".0/") != std::string::npos)
+      broadcast_ = broadcast_address(lab.network);
+    if (broadcast_.empty())
       keys.refuse(
           "network",
           fmt::format("network: \"{}\" is not an IPv4 network of /8 to /29 that ends in .0; "
@@ -190,13 +193,14 @@ class TopologyKeys {
   void check_address(Keys& keys, std::string_view key, const std::string& text,
                      const Topology& lab) {
     if (!keys.given(key) || text.empty()) return;
-    const auto address = parse_ipv4(text);
-    if (!address)
+    const bool is_host = is_in_network(text, lab.network) && text != broadcast_ &&
+                         !lab.network.starts_with(text + "/");
+    if (!is_in_network(text, "0.0.0.0/0"))
       keys.refuse(key, fmt::format("{}: \"{}\" is not an IPv4 address", key, elide(text, 80)));
-    else if (network_ && !network_->has_host(*address))
+    else if (!broadcast_.empty() && !is_host)
       keys.refuse(key,
                   fmt::format("{}: {} is not a host of the network {}", key, text, lab.network));
-    else if (network_ && *address == network_->base + 1)
+    else if (!broadcast_.empty() && text == lab.gateway())
       keys.refuse(key, fmt::format("{}: {} is this machine's own address in the lab", key, text));
     else if (!addresses_.insert(text).second)
       keys.refuse(key, fmt::format("two nodes have the address {}", text));
@@ -323,8 +327,7 @@ class TopologyKeys {
     const auto visit = [&](Keys& inner, LabHoster& value) {
       inner.text("address", value.address, {yaml::text_like(kAddresses)},
                  required("a private IPv4 address outside of `network`"));
-      const std::uint32_t address = parse_ipv4(value.address).value_or(0);
-      if (!is_private_ipv4(address) || (network_ && network_->contains(address)))
+      if (!is_private_ipv4(value.address) || is_in_network(value.address, lab.network))
         inner.refuse("address",
                      fmt::format("address: expected a private IPv4 address outside of {}, as "
                                  "192.168.78.1",
@@ -365,7 +368,7 @@ class TopologyKeys {
   FixedSizes fixed_;
   Runs runs_ = Runs::apache;
   MachineKind machines_ = MachineKind::automatic;
-  std::optional<Ipv4Network> network_;
+  std::string broadcast_;  // empty while `network` is wrong
   std::set<std::string> addresses_;
 };
 

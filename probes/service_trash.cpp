@@ -5,6 +5,7 @@
 #include <optional>
 #include <pugixml.hpp>
 
+#include "harness/foundation/http/url.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -29,30 +30,13 @@ pugi::xml_node below(const pugi::xml_node& node, std::string_view one, std::stri
   });
 }
 
-std::optional<std::string> percent_decode(std::string_view text) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '%') {
-      out += text[i];
-      continue;
-    }
-    unsigned code = 0;
-    const char* const begin = text.data() + i + 1;
-    if (i + 2 >= text.size() || std::from_chars(begin, begin + 2, code, 16).ptr != begin + 2)
-      return std::nullopt;
-    out += static_cast<char>(code);
-    i += 2;
-  }
-  return out;
-}
-
 // "/remote.php/dav/trash-bin/admin/4c51%20b/" -> "4c51 b". Never a key for the trash itself, where
 // a DELETE would remove everything.
 std::string key_of(std::string_view href) {
   while (href.ends_with('/')) href.remove_suffix(1);
   const std::size_t slash = href.rfind('/');
   if (slash == std::string_view::npos) return {};
-  const std::string key = percent_decode(href.substr(slash + 1)).value_or("");
+  const std::string key = percent_decode(std::string(href.substr(slash + 1)));
   return key == "." || key == ".." || key.find('/') != std::string::npos ? std::string() : key;
 }
 

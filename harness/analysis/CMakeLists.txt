@@ -7,4 +7,5 @@ add_subdirectory(init)
 add_subdirectory(twin)
 
 ernstfall_module(analysis ernstfall_lang ernstfall_history ernstfall_cluster ernstfall_drbd ernstfall_scenario ernstfall_suite
-                 ernstfall_faults ernstfall_probes ernstfall_verdict ernstfall_check ernstfall_inject ernstfall_remedy ernstfall_path)
+                 ernstfall_faults ernstfall_probes ernstfall_verdict ernstfall_check ernstfall_inject ernstfall_remedy ernstfall_path
+                 Boost::headers)

@@ -5,6 +5,7 @@
 #include <pugixml.hpp>
 #include <sstream>
 
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_cards.h"
 #include "reports/pages/run_words.h"
@@ -19,14 +20,7 @@ std::string xml_safe(std::string_view text) {
   std::string out;
   for (std::size_t i = 0; i < text.size();) {
     const auto byte = static_cast<unsigned char>(text[i]);
-    std::size_t length = byte < 0x80                   ? 1
-                         : byte >= 0xC2 && byte < 0xE0 ? 2
-                         : byte >= 0xE0 && byte < 0xF0 ? 3
-                         : byte >= 0xF0 && byte < 0xF5 ? 4
-                                                       : 0;
-    for (std::size_t k = 1; k < length; ++k)
-      if (i + k >= text.size() || (static_cast<unsigned char>(text[i + k]) & 0xC0U) != 0x80U)
-        length = 0;
+    const std::size_t length = utf8_length(text.substr(i));
     const bool control = length == 1 && byte < 0x20 && byte != '\n' && byte != '\t';
     if (length == 0 || control || byte == 0x7F) {
       out += '?';

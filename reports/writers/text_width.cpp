@@ -39,11 +39,6 @@ std::size_t end_of_unbreakable(std::string_view text, std::size_t begin) {
 
 }  // namespace
 
-std::size_t display_width(std::string_view utf8) {
-  return static_cast<std::size_t>(std::ranges::count_if(
-      utf8, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
-}
-
 std::string pad_right(std::string_view text, std::size_t width) {
   const std::size_t used = display_width(text);
   return std::string(text) + std::string(used < width ? width - used : 0, ' ');

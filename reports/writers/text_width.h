@@ -4,9 +4,10 @@
 #include <string>
 #include <string_view>
 
+#include "harness/foundation/core/text.h"
+
 namespace ernstfall {
 
-std::size_t display_width(std::string_view utf8);  // code points; assumes no wide ones
 std::string pad_right(std::string_view text, std::size_t width);
 // Words broken at `columns`; lines after the first are indented by `indent`. Ends with a newline.
 std::string wrap(std::string_view text, std::size_t columns, std::size_t indent);

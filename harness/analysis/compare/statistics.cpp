@@ -2,6 +2,7 @@
 #include "harness/analysis/compare/statistics.h"
 
 #include <algorithm>
+#include <boost/math/distributions/normal.hpp>
 #include <cmath>
 #include <limits>
 #include <numeric>
@@ -17,15 +18,11 @@ double normal_cdf(double z) {
   return 0.5 * std::erfc(-z / std::sqrt(2.0));
 }
 
-// By bisection: called a few times per comparison, and as exact as a double.
 double normal_quantile(double p) {
-  double low = -40;
-  double high = 40;
-  for (int i = 0; i < 200; ++i) {
-    const double middle = (low + high) / 2;
-    (normal_cdf(middle) < p ? low : high) = middle;
-  }
-  return (low + high) / 2;
+  using namespace boost::math::policies;
+  // 0 and 1 give infinity instead of an exception.
+  using Quiet = policy<domain_error<ignore_error>, overflow_error<ignore_error>>;
+  return quantile(boost::math::normal_distribution<double, Quiet>(), p);
 }
 
 // Twice the midrank of each value, which is a whole number.

@@ -8,6 +8,7 @@
 
 #include "harness/analysis/init/own_addresses.h"
 #include "harness/execution/path/pod_hops.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {

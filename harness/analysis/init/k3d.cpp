@@ -1,6 +1,7 @@
 // k3d: nodes are named after their containers, and users arrive at a published port.
 #include "harness/analysis/init/k3d.h"
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/config/yaml_decoder.h"
 

@@ -1,6 +1,7 @@
 // exporter: the node exporter's metrics, by resource.
 #include "harness/analysis/limits/exporter.h"
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
 

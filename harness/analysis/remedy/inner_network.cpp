@@ -2,6 +2,7 @@
 #include "harness/analysis/remedy/inner_network.h"
 
 #include "harness/analysis/remedy/variables.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/roles.h"
 #include "harness/input/config/yaml_decoder.h"

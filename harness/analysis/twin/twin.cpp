@@ -5,6 +5,7 @@
 #include <array>
 #include <cctype>
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/drbd/members.h"
 

@@ -9,6 +9,7 @@
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/setup/new_file.h"
 #include "harness/execution/inject/power.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/units.h"
 #include "probes/reach_engine.h"

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "harness/execution/notify/encode.h"
+#include "harness/foundation/core/addresses.h"
 
 namespace ernstfall {
 namespace {

@@ -5,6 +5,7 @@
 #include "harness/execution/path/pod_needs.h"
 #include "harness/execution/path/recognise.h"
 #include "harness/execution/path/runbook_effects.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"

@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/kubernetes/objects.h"
 #include "harness/input/kubernetes/pod_owners.h"
@@ -128,7 +129,7 @@ Endpoint endpoint_of(const std::string& url) {
   const std::size_t slashes = url.find("://");
   const std::string rest = slashes == std::string::npos ? url : url.substr(slashes + 3);
   const std::string place = split(split(rest, '@').back(), '/').front();
-  Endpoint one{host_of_url("tcp://" + place)};
+  Endpoint one{host_of_url("tcp://" + split(place, ',').front())};
   if (const auto usual = usual_ports.find(url.substr(0, slashes)); usual != usual_ports.end())
     one.port = usual->second;
   parse_number(split(place, ':').back(), one.port);

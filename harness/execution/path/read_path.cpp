@@ -4,6 +4,7 @@
 #include "embedded/path.h"
 #include "harness/execution/inject/ask_sections.h"
 #include "harness/execution/path/pod_hops.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
 #include "harness/input/kubernetes/objects.h"

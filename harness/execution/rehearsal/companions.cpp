@@ -4,6 +4,7 @@
 #include "embedded/rehearsal.h"
 #include "harness/execution/rehearsal/trial/image.h"
 #include "harness/execution/rehearsal/way/test_pod.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/stored.h"
 

@@ -8,7 +8,7 @@
 namespace ernstfall {
 
 std::string sha256_hex(std::string_view bytes);
-// Castagnoli, reflected, as in iSCSI (RFC 3720); `seed` continues an earlier value.
-std::uint32_t crc32c(const void* data, std::size_t size, std::uint32_t seed = 0);
+// Castagnoli, reflected, as in iSCSI (RFC 3720).
+std::uint32_t crc32c(const void* data, std::size_t size);
 
 }  // namespace ernstfall

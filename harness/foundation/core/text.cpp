@@ -1,7 +1,8 @@
 // text: quoting, edit distance, splitting.
 #include "harness/foundation/core/text.h"
 
-#include <arpa/inet.h>
+#include <fnmatch.h>
+#include <utf8proc.h>
 
 #include <algorithm>
 #include <array>
@@ -36,6 +37,14 @@ std::string shell_quote(const Argv& argv) {
 
 namespace {
 
+// The first character, and its bytes.
+std::pair<utf8proc_int32_t, std::size_t> decode_utf8(std::string_view text) {
+  utf8proc_int32_t character = 0;
+  const utf8proc_ssize_t bytes = utf8proc_iterate(
+      reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &character);
+  return {character, bytes < 0 ? 0 : static_cast<std::size_t>(bytes)};
+}
+
 std::size_t edit_distance(std::string_view a, std::string_view b) {
   std::vector<std::size_t> row(b.size() + 1);
   std::iota(row.begin(), row.end(), std::size_t{0});
@@ -52,6 +61,13 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 }
 
 }  // namespace
+
+std::string script_on_one_line(std::string_view script) {
+  Argv lines;
+  for (const std::string& line : split(script, '\n'))
+    if (!line.empty() && !line.starts_with('#')) lines.emplace_back(trim(line));
+  return replace_all(join(lines, " "), " \\ ", " ");
+}
 
 Argv with_env_for_assignments(Argv command) {
   const std::size_t equals = command.empty() ? 0 : command.front().find('=');
@@ -74,19 +90,6 @@ std::optional<std::string> nearest_name(std::string_view name,
   }
   if (best == nullptr) return std::nullopt;
   return *best;
-}
-
-std::string host_of_url(const std::string& url) {
-  const std::size_t begin = url.find("://") + 3;
-  const std::string host = url.substr(begin, url.find('/', begin) - begin);
-  if (host.starts_with("[")) return host.substr(1, host.find(']') - 1);
-  return host.substr(0, host.find(':'));
-}
-
-bool is_ip_address(const std::string& text) {
-  std::array<unsigned char, sizeof(in6_addr)> buffer{};
-  return ::inet_pton(AF_INET, text.c_str(), buffer.data()) == 1 ||
-         ::inet_pton(AF_INET6, text.c_str(), buffer.data()) == 1;
 }
 
 std::vector<std::string> split(std::string_view text, char separator) {
@@ -114,6 +117,20 @@ std::string join(std::span<const std::string> parts, std::string_view separator)
     joined += part;
   }
   return joined;
+}
+
+std::size_t utf8_length(std::string_view text) {
+  return decode_utf8(text).second;
+}
+
+std::size_t display_width(std::string_view text) {
+  std::size_t columns = 0;
+  while (!text.empty()) {
+    const auto [character, bytes] = decode_utf8(text);
+    columns += bytes <= 1 ? 1 : static_cast<std::size_t>(utf8proc_charwidth(character));
+    text.remove_prefix(std::max<std::size_t>(bytes, 1));
+  }
+  return columns;
 }
 
 std::string elide(std::string_view text, std::size_t max_bytes) {
@@ -152,25 +169,8 @@ std::string lower_case(std::string_view text) {
 }
 
 bool matches_glob(std::string_view pattern, std::string_view text) {
-  std::size_t star = std::string_view::npos;  // the last one, and where its text ended
-  std::size_t end = 0;
-  std::size_t p = 0;
-  std::size_t t = 0;
-  while (t < text.size()) {
-    if (p < pattern.size() && pattern[p] == '*') {
-      star = p++;
-      end = t;
-    } else if (p < pattern.size() && (pattern[p] == '?' || pattern[p] == text[t])) {
-      ++p;
-      ++t;
-    } else if (star != std::string_view::npos) {
-      p = star + 1;
-      t = ++end;
-    } else {
-      return false;
-    }
-  }
-  return pattern.find_first_not_of('*', p) == std::string_view::npos;
+  const std::string without_sets = replace_all(std::string(pattern), "[", "[[]");
+  return ::fnmatch(without_sets.c_str(), std::string(text).c_str(), FNM_NOESCAPE) == 0;
 }
 
 bool is_at_or_below(const std::string& path, const std::string& folder) {

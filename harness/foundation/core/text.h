@@ -17,16 +17,14 @@ using Argv = std::vector<std::string>;
 std::string shell_quote(const Argv& argv);
 std::string shell_quote_word(std::string_view word);
 
+// An embedded script without its comments, on one line. Its lines must end with ";", "&&" or the like.
+std::string script_on_one_line(std::string_view script);
 // A command may begin with "NAME=value", as in a shell. No shell runs it, so `env` has to.
 Argv with_env_for_assignments(Argv command);
 
 // The candidate nearest to `name` by edit distance, when near enough to be a likely typo.
 std::optional<std::string> nearest_name(std::string_view name,
                                         std::span<const std::string> candidates);
-
-// "https://cloud.example.org:8443/" gives "cloud.example.org".
-std::string host_of_url(const std::string& url);
-bool is_ip_address(const std::string& text);  // IPv4 or IPv6, without prefix or zone
 
 std::vector<std::string> split(std::string_view text, char separator);  // keeps empty parts
 std::vector<std::string> words_of(std::string line);  // separated by spaces or tabs
@@ -45,6 +43,10 @@ std::string join(std::span<const std::string> parts, std::string_view separator)
 std::string mask_secret(std::string text,
                         std::string_view secret);  // each occurrence becomes "***"
 std::string on_one_line(std::string text);         // control characters become spaces
+// The bytes of the character that `text` begins with; 0 if that is not UTF-8.
+std::size_t utf8_length(std::string_view text);
+// The columns that a terminal needs for it.
+std::size_t display_width(std::string_view text);
 // First `max_bytes` of `text`, cut at a UTF-8 boundary, with "…" when something was cut.
 std::string elide(std::string_view text, std::size_t max_bytes);
 // "exit 1: No such file": `how` a command ended, and the last line of what it said, cut if it is long.

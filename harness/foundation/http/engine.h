@@ -1,6 +1,6 @@
 // engine: runs many concurrent HTTP requests on one dedicated thread (libcurl's multi interface).
 //
-// With exchange.h the only user of libcurl. Redirects are never followed and nothing is ever
+// Redirects are never followed and nothing is ever
 // repeated: a probe must see what a user would see at the first try.
 #pragma once
 

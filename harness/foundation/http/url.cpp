@@ -1,20 +1,33 @@
 // url: joining and encoding.
 #include "harness/foundation/http/url.h"
 
-#include <fmt/format.h>
+#include <curl/curl.h>
 #include <openssl/evp.h>
+
+#include <algorithm>
+#include <memory>
 
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 
+using CurlText = std::unique_ptr<char, decltype(&curl_free)>;
+
 std::string percent_encode(std::string_view text, std::string_view keep) {
-  const std::string plain = "-._~" + std::string(keep);
-  std::string out;
-  for (const char& c : text)
-    out += is_alphanumeric({&c, 1}, plain) ? std::string(1, c)
-                                           : fmt::format("%{:02X}", static_cast<unsigned char>(c));
+  if (text.empty()) return {};  // libcurl would take the length 0 for "up to a NUL"
+  const CurlText encoded(curl_easy_escape(nullptr, text.data(), static_cast<int>(text.size())),
+                         curl_free);
+  std::string out = encoded.get();
+  for (const char& kept : keep) out = replace_all(out, percent_encode({&kept, 1}), {&kept, 1});
   return out;
+}
+
+std::string percent_decode(const std::string& text) {
+  int size = 0;
+  const CurlText decoded(curl_easy_unescape(nullptr, text.c_str(), 0, &size), curl_free);
+  // libcurl leaves a "%" as it is if no two hex digits follow.
+  const bool is_whole = size == std::ssize(text) - 2 * std::ranges::count(text, '%');
+  return is_whole ? std::string(decoded.get(), static_cast<std::size_t>(size)) : "";
 }
 
 std::string base64(std::string_view text) {

@@ -8,6 +8,7 @@ namespace ernstfall {
 
 // RFC 3986; the characters of `keep` are not encoded either.
 std::string percent_encode(std::string_view text, std::string_view keep = {});
+std::string percent_decode(const std::string& text);  // empty if it is malformed
 std::string base64(std::string_view text);
 // `path` below a base URL, with exactly one slash in between.
 std::string join_url(std::string_view base, std::string_view path);

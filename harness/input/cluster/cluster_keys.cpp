@@ -1,6 +1,7 @@
 // cluster_keys: the keys of a cluster file, and the rules between them.
 #include "harness/input/cluster/cluster_keys.h"
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/window.h"
 

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/runbook.h"

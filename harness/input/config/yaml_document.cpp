@@ -29,20 +29,6 @@ YAML::Mark mark_at(std::string_view text, std::size_t offset) {
   return mark;
 }
 
-// Length of the UTF-8 sequence at `at`; 0 when there is none.
-std::size_t utf8_length(std::string_view text, std::size_t at) {
-  const auto lead = static_cast<unsigned char>(text[at]);
-  const std::size_t size = lead < 0x80                   ? 1
-                           : lead >= 0xC2 && lead < 0xE0 ? 2
-                           : (lead & 0xF0U) == 0xE0      ? 3
-                           : lead >= 0xF0 && lead < 0xF5 ? 4
-                                                         : 0;
-  if (size == 0 || at + size > text.size()) return 0;
-  for (std::size_t k = 1; k < size; ++k)
-    if ((static_cast<unsigned char>(text[at + k]) & 0xC0U) != 0x80U) return 0;
-  return size;
-}
-
 constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
 
 // In the indentation, or right after a line's first key or dash. Within a value it is text.
@@ -60,7 +46,7 @@ bool is_in_syntax(std::string_view text, std::size_t at) {
 
 void check_characters(std::string_view text) {
   for (std::size_t i = 0; i < text.size();) {
-    const std::size_t size = utf8_length(text, i);
+    const std::size_t size = utf8_length(text.substr(i));
     const auto lead = static_cast<unsigned char>(text[i]);
     if (size == 0)
       throw Rejected{mark_at(text, i),

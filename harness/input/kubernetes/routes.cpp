@@ -1,6 +1,7 @@
 // routes: from an Ingress, a Gateway's HTTPRoute or Traefik's IngressRoute to a Service and its pods.
 #include "harness/input/kubernetes/routes.h"
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/kubernetes/objects.h"

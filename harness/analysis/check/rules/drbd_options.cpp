@@ -2,6 +2,7 @@
 
 #include "harness/analysis/check/drbd_advice.h"
 #include "harness/analysis/check/rule.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/units.h"
@@ -11,13 +12,9 @@
 namespace ernstfall {
 
 bool is_private_address(const std::string& address) {
-  if (starts_with_any(address, {"10.", "127.", "192.168.", "169.254.", "fc", "fd", "fe80:", "::1"}))
-    return true;
-  const std::vector<std::string> parts = split(address, '.');
-  if (parts.size() != 4) return false;
-  const int second = parse_number<int>(parts[1]).value_or(0);
-  return (parts[0] == "172" && second >= 16 && second < 32) ||
-         (parts[0] == "100" && second >= 64 && second < 128);
+  return starts_with_any(address,
+                         {"10.", "127.", "192.168.", "169.254.", "fc", "fd", "fe80:", "::1"}) ||
+         is_private_ipv4(address) || is_in_network(address, "100.64.0.0/10");
 }
 
 namespace {

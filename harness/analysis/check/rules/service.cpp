@@ -1,5 +1,6 @@
 // service: whether users are served now, and go on to be.
 #include "harness/analysis/check/rule.h"
+#include "harness/foundation/core/addresses.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "harness/foundation/core/addresses.h"
+
 namespace ernstfall::faults::net {
 namespace {
 

@@ -2,6 +2,7 @@
 #include "harness/execution/rehearsal/way/connections.h"
 
 #include "harness/execution/path/pod_needs.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/input/kubernetes/objects.h"

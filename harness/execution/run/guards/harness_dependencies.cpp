@@ -5,18 +5,17 @@
 
 #include "harness/execution/run/preflight.h"
 #include "harness/execution/suite/fault_reach.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
 namespace {
 
 // Of "root@load:22" or "qemu+ssh://root@load/system".
-std::string host_in(std::string word) {
-  if (const std::size_t scheme = word.find("://"); scheme != std::string::npos)
-    word.erase(0, scheme + 3);
-  word = word.substr(0, word.find('/'));
-  word.erase(0, word.rfind('@') + 1);
-  return is_ip_address(word) ? word : host_of_url("://" + word);
+std::string host_in(const std::string& word) {
+  const std::string place = word.substr(word.rfind('@') + 1);
+  if (is_ip_address(place)) return place;
+  return host_of_url(word.find("://") == std::string::npos ? "ssh://" + word : word);
 }
 
 // Of a command, only URLs and the destination of `ssh` are known to be hosts.

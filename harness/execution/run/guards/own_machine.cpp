@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "harness/execution/run/guards/harness_dependencies.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/remote/ssh_settings.h"
@@ -36,7 +37,7 @@ void add_route(const std::string& address, std::vector<std::string>& hops,
       if (route[i] == "via") hops.push_back(route[i + 1]);
       if (route[i] != "dev") continue;
       const WordRows peers = ask_locally({"wg", "show", route[i + 1], "endpoints"});
-      if (peers.size() == 1) hops.push_back(host_of_url("://" + peers[0].back()));
+      if (peers.size() == 1) hops.push_back(host_of_url("udp://" + peers[0].back()));
     }
 }
 

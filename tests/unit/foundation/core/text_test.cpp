@@ -109,5 +109,18 @@ TEST(Elide, NeverCutsACharacterInTwo) {
   EXPECT_EQ(elide("aä€", 5), "aä…");  // € is three
 }
 
+TEST(Utf8, WideCharactersTakeTwoColumnsAndBrokenOnesHaveNoLength) {
+  EXPECT_EQ(display_width("für 4 s ± 1 s …"), 15U);
+  EXPECT_EQ(display_width("雲 e\u0301\xFF"), 5U);
+  EXPECT_EQ(utf8_length("雲"), 3U);
+  for (const char* broken : {"\xE9", "\xC0\x80", "\xED\xA0\x80"})
+    EXPECT_EQ(utf8_length(broken), 0U);
+}
+
+TEST(Glob, KnowsOnlyTheStarAndTheQuestionMark) {
+  EXPECT_TRUE(matches_glob("[a]\\*?", "[a]\\/.x"));
+  EXPECT_FALSE(matches_glob("[a]", "a"));
+}
+
 }  // namespace
 }  // namespace ernstfall
