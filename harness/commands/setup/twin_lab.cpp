@@ -74,7 +74,7 @@ std::optional<double> round_trip_to_standby_ms(const NodeSet& nodes, const Varia
 std::optional<std::uint64_t> volume_bytes(const NodeSet& nodes, const Variables& variables,
                                           const std::stop_token& stop) {
   if (!variables.contains("primary") || !variables.contains("resource")) return std::nullopt;
-  const char* ask = R"sh(blockdev --getsize64 "$(drbdadm sh-ll-dev "$0" | head -n 1)")sh";
+  const std::string ask = script_on_one_line(embedded::setup_volume_bytes_sh);
   return parse_number<std::uint64_t>(trim(exec_ok(*nodes.remote(variables.at("primary")),
                                                   {"sh", "-c", ask, variables.at("resource")},
                                                   Deadline::after(std::chrono::minutes(1)), stop)

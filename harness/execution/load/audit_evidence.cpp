@@ -1,4 +1,4 @@
-// audit_evidence: counts refusals, and computes how likely so many are by chance.
+// audit_evidence: reads an answer, counts refusals, and computes how likely so many are by chance.
 #include "harness/execution/load/audit_evidence.h"
 
 #include <cmath>
@@ -10,6 +10,26 @@ namespace {
 constexpr double kMaxRisk = 1e-3;
 
 }  // namespace
+
+AuditAnswer audit_answer(const HttpResponse& response, std::string_view expected_body) {
+  if (!response.completed()) return AuditAnswer::away;
+  switch (response.status) {
+    case 200:
+      return response.body == expected_body ? AuditAnswer::found : AuditAnswer::wrong;
+    case 404:
+    case 410:
+      return AuditAnswer::lost;
+    case 425:
+      return AuditAnswer::processing;
+    case 502:
+    case 503:
+    case 504:
+      return AuditAnswer::away;  // the ingress speaks, not the service
+    default:
+      // 401 with good credentials is what a service says that is still booting.
+      return response.status >= 500 ? AuditAnswer::broken : AuditAnswer::away;
+  }
+}
 
 void AuditEvidence::refused(std::size_t file) {
   if (refused_[file]) return;

@@ -11,7 +11,12 @@
 #include <cstddef>
 #include <vector>
 
+#include "harness/foundation/http/engine.h"
+
 namespace ernstfall {
+
+enum class AuditAnswer { found, lost, wrong, processing, broken, away };
+AuditAnswer audit_answer(const HttpResponse& response, std::string_view expected_body);
 
 class AuditEvidence {
  public:

@@ -10,7 +10,6 @@
 #include <queue>
 #include <utility>
 
-#include "harness/execution/load/audit_evidence.h"
 #include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/threads.h"
@@ -18,26 +17,6 @@
 #include "probes/http_judgement.h"
 
 namespace ernstfall {
-
-AuditAnswer audit_answer(const HttpResponse& response, std::string_view expected_body) {
-  if (!response.completed()) return AuditAnswer::away;
-  switch (response.status) {
-    case 200:
-      return response.body == expected_body ? AuditAnswer::found : AuditAnswer::wrong;
-    case 404:
-    case 410:
-      return AuditAnswer::lost;
-    case 425:
-      return AuditAnswer::processing;
-    case 502:
-    case 503:
-    case 504:
-      return AuditAnswer::away;  // the ingress speaks, not the service
-    default:
-      // 401 with good credentials is what a service says that is still booting.
-      return response.status >= 500 ? AuditAnswer::broken : AuditAnswer::away;
-  }
-}
 
 namespace {
 

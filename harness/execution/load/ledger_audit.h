@@ -22,16 +22,13 @@
 #include <string>
 #include <vector>
 
+#include "harness/execution/load/audit_evidence.h"
 #include "harness/execution/load/ledger_book.h"
 #include "harness/foundation/core/say.h"
 #include "harness/foundation/history/history.h"
 #include "harness/foundation/http/engine.h"
 
 namespace ernstfall {
-
-enum class AuditAnswer { found, lost, wrong, processing, broken, away };
-// Pure.
-AuditAnswer audit_answer(const HttpResponse& response, std::string_view expected_body);
 
 struct LedgerAudit {
   // Few: users and probes still want their answers meanwhile.

@@ -3,6 +3,7 @@
 
 #include <atomic>
 
+#include "embedded/remote.h"
 #include "harness/foundation/remote/wrapped_remote.h"
 
 namespace ernstfall {
@@ -44,13 +45,9 @@ class SudoRemote final : public WrappedRemote {
 
 }  // namespace
 
-// sudo drops both variables, and some distributions leave /usr/local out of its own PATH.
+// A login shell such as tcsh cannot take a quoted line break.
 Argv through_sudo(const Argv& argv) {
-  Argv all{
-      "sh", "-c",
-      R"sh([ "$(id -u)" = 0 ] || set -- sudo -n -H -- env "SSH_CONNECTION=$SSH_CONNECTION" )sh"
-      R"sh("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH" "$@"; exec "$@")sh",
-      "sh"};
+  Argv all{"sh", "-c", script_on_one_line(embedded::sudo_sh), "sh"};
   all.insert(all.end(), argv.begin(), argv.end());
   return all;
 }

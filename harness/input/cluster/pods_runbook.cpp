@@ -3,6 +3,7 @@
 
 #include <iterator>
 
+#include "embedded/cluster.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
@@ -75,10 +76,8 @@ OperatorStep wait_step(const Workload& workload, const std::string& control) {
   if (!workload.is_cron_job())
     return {workload.name.empty() ? "wait for its end" : "wait for the end of " + workload.name,
             control, run, seconds(70), 3};
-  run = {
-      "sh", "-c",
-      R"sh(active=$(kubectl get "$0" --namespace "$1" -o jsonpath={.status.active}) && [ -z "$active" ])sh",
-      workload.name, workload.pods.name_space};
+  run = {"sh", "-c", script_on_one_line(embedded::no_active_job_sh), workload.name,
+         workload.pods.name_space};
   return {"wait for the last job of " + workload.name, control, run, seconds(30), 180};
 }
 

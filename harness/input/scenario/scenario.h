@@ -349,7 +349,7 @@ Status check_scenario_against_cluster(const Scenario& scenario, const Cluster& c
 // runbook if it has no steps of its own. Errc::usage for each placeholder this cluster cannot fill.
 Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster);
 // The same for runbook steps while `primary_now` is the DRBD Primary; empty: the usual one.
-Result<std::vector<OperatorStep>> fit_steps(std::vector<OperatorStep> steps, Cluster cluster,
+Result<std::vector<OperatorStep>> fit_steps(std::vector<OperatorStep> steps, const Cluster& cluster,
                                             const std::string& primary_now);
 Result<std::vector<OperatorStep>> fit_repair(const Cluster& cluster,
                                              const std::string& primary_now);
