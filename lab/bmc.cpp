@@ -18,20 +18,11 @@ namespace fs = std::filesystem;
 
 constexpr Nanos kAnswersMax = seconds(20);
 constexpr Nanos kSwitchMax = seconds(30);
+constexpr const char* kBmcCommands =
+    "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\nmc_enable 0x20\n";
 
 std::string process_name(const LabNode& node) {
   return node.name + ".bmc";
-}
-
-Status give_address(const LabStore& store, const Topology& topology, const LabNode& node,
-                    const std::stop_token& stop) {
-  ProcessSpec spec;
-  ERNSTFALL_TRY(spec.argv, enter_prefix(store));
-  spec.argv.insert(spec.argv.end(),
-                   {"ip", "address", "replace",
-                    fmt::format("{}/{}", node.bmc, topology.prefix_length()), "dev", "lab0"});
-  ERNSTFALL_CHECK(run_process_ok(spec, Deadline::after(seconds(20)), stop));
-  return {};
 }
 
 Status start(const LabStore& store, const LabNode& node, const std::string& password) {
@@ -43,25 +34,18 @@ Status start(const LabStore& store, const LabNode& node, const std::string& pass
   const fs::path commands = store.node_file(node.name, "bmc.emu");
   ERNSTFALL_CHECK(
       write_file_atomic(configuration, bmc_configuration(node, helper, password), 0600));
-  ERNSTFALL_CHECK(write_file_atomic(commands, bmc_commands(), 0600));
-  ProcessSpec spec;
-  ERNSTFALL_TRY(spec.argv, enter_prefix(store));
-  spec.argv.insert(spec.argv.end(), {"ipmi_sim", "-n", "-c", configuration.string(), "-f",
-                                     commands.string(), "-s", state.string()});
-  spec.extra_env = {{kLabMark, store.folder().string()}};
-  ERNSTFALL_TRY(const int pid,
-                spawn_detached(spec, store.node_file(node.name, "bmc.log").string()));
-  return store.remember_process(process_name(node), pid);
+  ERNSTFALL_CHECK(write_file_atomic(commands, kBmcCommands, 0600));
+  return start_in_lab(store, process_name(node),
+                      {"ipmi_sim", "-n", "-c", configuration, "-f", commands, "-s", state},
+                      store.node_file(node.name, "bmc.log"));
 }
 
 // Asks for the power state, which proves that both the controller and its helper work.
 Status wait_for_answer(const LabStore& store, const LabNode& node, const std::string& password,
                        const std::stop_token& stop) {
-  ProcessSpec ask;
-  ERNSTFALL_TRY(ask.argv, enter_prefix(store));
-  ask.argv.insert(ask.argv.end(),
-                  {"ipmitool", "-I", "lanplus", "-H", node.bmc, "-U", kBmcUser, "-C",
-                   std::to_string(kBmcCipherSuite), "-E", "chassis", "power", "status"});
+  ERNSTFALL_TRY(ProcessSpec ask, in_lab(store, {"ipmitool", "-I", "lanplus", "-H", node.bmc, "-U",
+                                                kBmcUser, "-C", std::to_string(kBmcCipherSuite),
+                                                "-E", "chassis", "power", "status"}));
   ask.extra_env = {{"IPMITOOL_PASSWORD", password}, {"IPMI_PASSWORD", password}};
   const Deadline deadline = Deadline::after(kAnswersMax);
   while (true) {
@@ -94,11 +78,6 @@ std::string bmc_configuration(const LabNode& node, const std::string& helper,
       password);
 }
 
-std::string bmc_commands() {
-  return "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\n"
-         "mc_enable 0x20\n";
-}
-
 Status ensure_bmcs(const LabStore& store, const Topology& topology, const std::stop_token& stop) {
   if (!topology.has_bmc()) return {};
   ERNSTFALL_CHECK(need_tools(kBmcTools));
@@ -106,7 +85,10 @@ Status ensure_bmcs(const LabStore& store, const Topology& topology, const std::s
   const std::string password(trim(text));
   for (const LabNode& node : topology.nodes) {
     if (node.bmc.empty()) continue;
-    ERNSTFALL_CHECK(give_address(store, topology, node, stop));
+    const std::string address = node.bmc + "/" + topology.prefix_length();
+    ERNSTFALL_TRY(const ProcessSpec assign,
+                  in_lab(store, {"ip", "address", "replace", address, "dev", "lab0"}));
+    ERNSTFALL_CHECK(run_briefly(assign, stop));
     if (!store.process(process_name(node))) ERNSTFALL_CHECK(start(store, node, password));
     ERNSTFALL_CHECK(wait_for_answer(store, node, password, stop));
   }

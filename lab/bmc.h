@@ -30,9 +30,8 @@ Result<std::string> answer_chassis(const std::string& lab, const std::string& no
                                    const std::vector<std::string>& words,
                                    const std::stop_token& stop);
 
-// ipmi_sim's two files; the first holds the password.
+// ipmi_sim's configuration, which holds the password.
 std::string bmc_configuration(const LabNode& node, const std::string& helper,
                               const std::string& password);
-std::string bmc_commands();
 
 }  // namespace ernstfall

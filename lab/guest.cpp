@@ -33,13 +33,13 @@ constexpr const char* kEnable =
 
 }  // namespace
 
-Result<Guests> Guests::open(const LabStore& store, const Topology& topology) {
-  Guests guests(store, topology);
-  for (const LabNode& node : topology.nodes) {
+Result<Guests> Guests::open(const Lab& lab, const std::stop_token& stop) {
+  Guests guests(lab, stop);
+  for (const LabNode& node : lab.topology.nodes) {
     SshAccess access;
     access.host = node.address;
-    access.identity_file = store.file("id").string();
-    access.known_hosts_file = store.file("known_hosts").string();
+    access.identity_file = lab.store.file("id").string();
+    access.known_hosts_file = lab.store.file("known_hosts").string();
     access.connect_timeout = seconds(15);  // a machine just resumed is slow at first
     access.keepalive = seconds(15);
     ERNSTFALL_TRY(guests.remotes_[node.name], make_remote(node.name, access));
@@ -47,86 +47,66 @@ Result<Guests> Guests::open(const LabStore& store, const Topology& topology) {
   return guests;
 }
 
-std::unique_ptr<Machine> Guests::machine(const std::string& node) const {
-  return make_machine(store_, topology_, *topology_.find(node),
-                      store_.state().value_or(LabState()));
-}
-
-Error Guests::with_console(Error error, const std::string& node) const {
-  const auto console = machine(node)->console({});
-  if (!console) return error;
+tl::unexpected<Error> Guests::failed(const std::string& step, const std::string& node,
+                                     Error error) const {
+  error.what = "step " + step + ": " + error.what;
+  error.where = node;
+  const auto console = make_machine(lab_, *topology_.find(node))->console({});
+  if (!console) return tl::unexpected(error);
   const std::string_view text = trim(*console);
   const std::size_t begin = text.size() > 1500 ? text.find('\n', text.size() - 1500) : 0;
   error.what += "\nlast lines of its console:\n" +
                 std::string(text.substr(begin == std::string_view::npos ? 0 : begin));
-  return error;
+  return tl::unexpected(error);
 }
 
-Status Guests::wait_for_ssh(Deadline deadline, const std::stop_token& stop) {
-  std::mutex mutex;
-  std::optional<Error> failure;
-  {
-    std::vector<std::jthread> threads;
-    for (const LabNode& node : topology_.nodes)
-      threads.emplace_back([&, name = node.name] {
-        while (true) {
-          const auto answer =
-              exec_ok(*remotes_.at(name), {"true"}, deadline.at_most(seconds(15)), stop);
-          if (answer) return;
-          Error error = answer.error();
-          // After a concurrent `lab down` or an emulator crash, no answer will ever come.
-          const bool gone = !machine(name)->is_on(stop).value_or(true);
-          if (gone) error.what = "the machine has ended while it was starting";
-          const bool final = gone || error.code == Errc::host_key || error.code == Errc::auth ||
-                             deadline.expired();
-          if (final || !sleep_until(deadline.at_most(milliseconds(300)), stop)) {
-            const std::lock_guard lock(mutex);
-            error.what = "step boot: " + error.what;
-            error.where = name;
-            if (!failure) failure = with_console(std::move(error), name);
-            return;
-          }
-        }
-      });
-  }
-  if (failure) return tl::unexpected(*failure);
-  return {};
+Status Guests::wait_for_ssh(Deadline deadline) {
+  return at_once(topology_.nodes, [&](const LabNode& node) -> Status {
+    while (true) {
+      const auto answer =
+          exec_ok(*remotes_.at(node.name), {"true"}, deadline.at_most(seconds(15)), stop_);
+      if (answer) return {};
+      Error error = answer.error();
+      // After a concurrent `lab down` or an emulator crash, no answer will ever come.
+      const bool gone = !make_machine(lab_, node)->is_on(stop_).value_or(true);
+      if (gone) error.what = "the machine has ended while it was starting";
+      if (gone || error.code == Errc::host_key || error.code == Errc::auth || deadline.expired() ||
+          !sleep_until(deadline.at_most(milliseconds(300)), stop_))
+        return failed("boot", node.name, error);
+    }
+  });
 }
 
 Status Guests::script(const std::string& node, const std::string& step, const std::string& text,
-                      Deadline deadline, const std::stop_token& stop) {
-  RemoteCommand command;
-  command.argv = {"sh", "-s"};
-  command.stdin_text = "set -e\nexport LC_ALL=C\n" + std::string(kEnable) + text;
-  auto result = remotes_.at(node)->exec(command, deadline, stop);
-  // An emulated machine on a busy host can stall until its connection drops. Every step is safe to
-  // repeat.
-  for (int again = 0; again < kLostConnectionsMax && !deadline.expired() && !result &&
-                      result.error().code == Errc::unreachable;
-       ++again)
-    result = remotes_.at(node)->exec(command, deadline, stop);
-  if (result && result->ok()) return {};
-  Error error = result ? Error{Errc::protocol, result->summary(), node} : result.error();
-  error.what = "step " + step + ": " + error.what;
-  error.where = node;
-  return tl::unexpected(with_console(std::move(error), node));
+                      Deadline deadline) {
+  return run({node, step, text}, deadline, stop_);
 }
 
-Status Guests::scripts(const std::vector<Script>& all, Deadline deadline,
-                       const std::stop_token& stop) {
+Status Guests::run(const Script& script, Deadline deadline, const std::stop_token& stop) {
+  const RemoteCommand command{{"sh", "-s"}, "set -e\nexport LC_ALL=C\n" + (kEnable + script.text)};
+  for (int lost = 0;; ++lost) {
+    const auto result = remotes_.at(script.node)->exec(command, deadline, stop);
+    if (result && result->ok()) return {};
+    if (result) return failed(script.step, script.node, {Errc::protocol, result->summary(), {}});
+    // An emulated machine on a busy host can stall until its connection drops. Every step is safe to
+    // repeat.
+    if (lost == kLostConnectionsMax || deadline.expired() ||
+        result.error().code != Errc::unreachable)
+      return failed(script.step, script.node, result.error());
+  }
+}
+
+Status Guests::scripts(const std::vector<Script>& all, Deadline deadline) {
   // One failure stops the others, which may be waiting for that node.
-  std::stop_source failed;
-  const std::stop_callback stopped(stop, [&failed] { failed.request_stop(); });
-  std::mutex mutex;
+  std::stop_source ended;
+  const std::stop_callback stopped(stop_, [&ended] { ended.request_stop(); });
   Status first;
   const Status done = at_once(topology_.nodes, [&](const LabNode& node) -> Status {
     for (const Script& one : all) {
       if (one.node != node.name) continue;
-      Status result = script(one.node, one.step, one.text, deadline, failed.get_token());
+      Status result = run(one, deadline, ended.get_token());
       if (result) continue;
-      const std::lock_guard lock(mutex);
-      if (first) first = result;
-      failed.request_stop();
+      if (ended.request_stop()) first = result;
       return result;
     }
     return {};
@@ -134,51 +114,48 @@ Status Guests::scripts(const std::vector<Script>& all, Deadline deadline,
   return first ? done : first;
 }
 
-Status Guests::stop_service(Deadline deadline, const std::stop_token& stop) {
-  ERNSTFALL_CHECK(order_databases("stop", deadline, stop));
+Status Guests::stop_service(Deadline deadline) {
+  ERNSTFALL_CHECK(order_databases("stop", deadline));
   // A small resync is quicker than ending the pod.
-  if (topology_.k3s) return topology_.demotes_for_snapshot() ? stop_pod(deadline, stop) : Status();
+  if (topology_.k3s) return topology_.demotes_for_snapshot() ? stop_pod(deadline) : Status();
   if (topology_.ingress.empty()) return {};
   return script(
       topology_.drbd_primary, "service",
       "systemctl stop " + topology_.service_unit() + " srv-cloud.mount cloud-primary.service\n",
-      deadline, stop);
+      deadline);
 }
 
-Status Guests::start_service(Deadline deadline, const std::stop_token& stop) {
-  ERNSTFALL_CHECK(order_databases("start", deadline, stop));
-  if (topology_.k3s && topology_.demotes_for_snapshot()) ERNSTFALL_CHECK(start_pod(deadline, stop));
+Status Guests::start_service(Deadline deadline) {
+  ERNSTFALL_CHECK(order_databases("start", deadline));
+  if (topology_.k3s && topology_.demotes_for_snapshot()) ERNSTFALL_CHECK(start_pod(deadline));
   if (!topology_.ingress.empty() && !topology_.k3s)
     ERNSTFALL_CHECK(script(topology_.drbd_primary, "service",
-                           "systemctl start " + topology_.service_unit() + "\n", deadline, stop));
-  return wait_until_healthy(deadline, stop);
+                           "systemctl start " + topology_.service_unit() + "\n", deadline));
+  return wait_until_healthy(deadline);
 }
 
-Status Guests::flush_disks(Deadline deadline, const std::stop_token& stop) {
+Status Guests::flush_disks(Deadline deadline) {
   std::vector<Script> all;
   for (const LabNode& node : topology_.nodes) all.push_back({node.name, "flush", "sync\n"});
-  return scripts(all, deadline, stop);
+  return scripts(all, deadline);
 }
 
-Status Guests::set_clocks(Deadline deadline, const std::stop_token& stop) {
-  return at_once(topology_.nodes,
-                 [&](const LabNode& node) { return set_clock(node.name, deadline, stop); });
-}
-
-Status Guests::set_clock(const std::string& node, Deadline deadline, const std::stop_token& stop) {
-  while (true) {
-    const auto now =
-        std::chrono::duration<double>(std::chrono::system_clock::now().time_since_epoch()).count();
-    const auto set =
-        exec_ok(*remotes_.at(node), {"date", "-s", fmt::format("@{:.3f}", now)}, deadline, stop);
-    if (set) return {};
+Status Guests::set_clocks(Deadline deadline) {
+  return at_once(topology_.nodes, [&](const LabNode& node) -> Status {
+    Result<std::string> set;
     // Stepping the clock may drop the connection, so retry.
-    if (deadline.expired() || !sleep_until(deadline.at_most(milliseconds(300)), stop))
-      return tl::unexpected(set.error());
-  }
+    poll_until(deadline, milliseconds(300), stop_, [&] {
+      const double now_s = std::chrono::duration<double>(wall_now().time_since_epoch()).count();
+      set = exec_ok(*remotes_.at(node.name), {"date", "-s", fmt::format("@{:.3f}", now_s)},
+                    deadline, stop_);
+      return set.has_value();
+    });
+    ERNSTFALL_CHECK(set);
+    return {};
+  });
 }
 
-Status Guests::make_drbd(Deadline deadline, const std::stop_token& stop) {
+Status Guests::make_drbd(Deadline deadline) {
   if (topology_.drbd_resource.empty()) return {};
   std::vector<std::string> resources = pluck(topology_.drbd_others, &LabResource::name);
   resources.push_back(topology_.drbd_resource);
@@ -206,19 +183,17 @@ Status Guests::make_drbd(Deadline deadline, const std::stop_token& stop) {
   const std::string start = "enable drbd-r0.service\nsystemctl start drbd-r0.service\n";
   for (const std::string& diskless : topology_.drbd_diskless)
     all.push_back({diskless, "drbd", load + start});
-  ERNSTFALL_CHECK(scripts(all, deadline, stop));
-  ERNSTFALL_CHECK(at_once(resources, [&](const std::string& resource) {
-    return format_resource(resource, deadline, stop);
-  }));
-  return script(secondary, "drbd", start, deadline, stop);
+  ERNSTFALL_CHECK(scripts(all, deadline));
+  ERNSTFALL_CHECK(at_once(
+      resources, [&](const std::string& resource) { return format_resource(resource, deadline); }));
+  return script(secondary, "drbd", start, deadline);
 }
 
-Status Guests::format_resource(const std::string& resource, Deadline deadline,
-                               const std::stop_token& stop) {
+Status Guests::format_resource(const std::string& resource, Deadline deadline) {
   // A peer that has not yet noticed the connection misses the order to skip the first sync, and
   // copies everything.
   const std::string wait = "timeout 120 drbdadm wait-connect " + resource + "\n";
-  ERNSTFALL_CHECK(script(topology_.drbd_secondary, "drbd", wait, deadline, stop));
+  ERNSTFALL_CHECK(script(topology_.drbd_secondary, "drbd", wait, deadline));
   // New disks are sparse and read as zeros. Discarding or zeroing them through DRBD would take
   // minutes, and room on the host.
   const std::string format = fmt::format(
@@ -233,7 +208,7 @@ Status Guests::format_resource(const std::string& resource, Deadline deadline,
       // udev reads the new file system, and DRBD does not demote a device that is open.
       "drbdadm secondary {0} || {{ udevadm settle; drbdadm secondary {0}; }}\n",
       resource);
-  return script(topology_.drbd_primary, "drbd", wait + format, deadline, stop);
+  return script(topology_.drbd_primary, "drbd", wait + format, deadline);
 }
 
 std::string lab_status_page() {
@@ -250,17 +225,17 @@ std::string lab_status_page() {
 })";
 }
 
-Status Guests::make_service(Deadline deadline, const std::stop_token& stop) {
+Status Guests::make_service(Deadline deadline) {
   std::vector<Script> all;
   for (const LabNode& node : topology_.nodes) {
     ERNSTFALL_TRY(const std::string text, hardening_script(topology_, node));
     if (!text.empty()) all.push_back({node.name, "firewall and needrestart", text});
   }
   for (const LabNode& node : topology_.nodes)
-    if (std::count(node.roles.begin(), node.roles.end(), "monitoring") > 0)
+    if (contains(node.roles, "monitoring"))
       all.push_back({node.name, "monitoring",
                      "enable prometheus.service\nsystemctl start prometheus.service\n"});
-  if (topology_.service_name.empty()) return scripts(all, deadline, stop);
+  if (topology_.service_name.empty()) return scripts(all, deadline);
   all.push_back({topology_.drbd_primary, "service",
                  "enable drbd-r0.service\nsystemctl start srv-cloud.mount\n"});
   if (!topology_.runs_opencloud)
@@ -271,13 +246,9 @@ Status Guests::make_service(Deadline deadline, const std::stop_token& stop) {
                                "chown -R www-data:www-data /srv/cloud/files\n"
                                "sync\n",
                                topology_.service_user, shell_quote_word(lab_status_page()))});
-  if (topology_.k3s) {
-    ERNSTFALL_CHECK(scripts(all, deadline, stop));
-    return make_k3s(deadline, stop);
-  }
-  if (!topology_.service_manager.empty()) {
-    ERNSTFALL_CHECK(scripts(all, deadline, stop));
-    return hand_to_manager(deadline, stop);
+  if (topology_.k3s || !topology_.service_manager.empty()) {
+    ERNSTFALL_CHECK(scripts(all, deadline));
+    return topology_.k3s ? make_k3s(deadline) : hand_to_manager(deadline);
   }
   // One node serves, at every boot.
   all.push_back(
@@ -286,28 +257,28 @@ Status Guests::make_service(Deadline deadline, const std::stop_token& stop) {
   all.push_back({topology_.ingress, "ingress",
                  fmt::format("enable haproxy.service\n/usr/local/sbin/point-ingress {}\n",
                              topology_.drbd_primary)});
-  return scripts(all, deadline, stop);
+  return scripts(all, deadline);
 }
 
 // From here on the manager controls the service and DRBD, so nothing is left running. The node with
 // the data starts last, when its peer is already up.
-Status Guests::hand_to_manager(Deadline deadline, const std::stop_token& stop) {
+Status Guests::hand_to_manager(Deadline deadline) {
   const std::string units = "srv-cloud.mount cloud-primary.service drbd-r0.service";
   for (const std::string& node : {topology_.drbd_primary, topology_.drbd_secondary})
     ERNSTFALL_CHECK(script(node, "service",
                            fmt::format("for unit in {}; do systemctl stop $unit; done\n"
                                        "systemctl disable -q drbd-r0.service\n",
                                        units),
-                           deadline, stop));
+                           deadline));
   for (const std::string& node : {topology_.drbd_secondary, topology_.drbd_primary})
     ERNSTFALL_CHECK(script(node, "manager of the service",
                            fmt::format("systemctl --no-reload enable -q {0}\nsystemctl start {0}\n",
                                        topology_.service_manager),
-                           deadline, stop));
+                           deadline));
   return {};
 }
 
-Status Guests::check_health(Deadline deadline, const std::stop_token& stop) {
+Status Guests::check_health(Deadline deadline) {
   if (!topology_.drbd_resource.empty()) {
     const std::vector<std::string> members = topology_.drbd_members();
     const std::string drbd = fmt::format(
@@ -318,9 +289,9 @@ Status Guests::check_health(Deadline deadline, const std::stop_token& stop) {
         topology_.drbd_resource, members.size() - 1);
     std::vector<Script> all;
     for (const std::string& member : members) all.push_back({member, "health of DRBD", drbd});
-    ERNSTFALL_CHECK(scripts(all, deadline, stop));
+    ERNSTFALL_CHECK(scripts(all, deadline));
   }
-  if (topology_.k3s) ERNSTFALL_CHECK(check_k3s(deadline, stop));
+  if (topology_.k3s) ERNSTFALL_CHECK(check_k3s(deadline));
   if (topology_.service_name.empty()) return {};
   ProcessSpec spec;
   spec.argv = {"curl",
@@ -333,7 +304,7 @@ Status Guests::check_health(Deadline deadline, const std::stop_token& stop) {
                "--noproxy",
                "*",
                "--cacert",
-               store_.file("ca.pem").string(),
+               lab_.store.file("ca.pem").string(),
                "--resolve",
                fmt::format("{}:{}:{}", topology_.service_name, topology_.has_tls() ? 443 : 9200,
                            topology_.users_reach()),
@@ -346,24 +317,24 @@ Status Guests::check_health(Deadline deadline, const std::stop_token& stop) {
                topology_.service_url(topology_.service_name) + "remote.php/dav/files/" +
                    topology_.service_user + "/"};
   // The status page is not enough: it answers before logins work.
-  ERNSTFALL_TRY(const std::string password, read_file(store_.file("password")));
+  ERNSTFALL_TRY(const std::string password, read_file(lab_.store.file("password")));
   spec.stdin_text =
       "user = \"" + topology_.service_user + ":" + std::string(trim(password)) + "\"\n";
-  auto out = run_process_ok(spec, deadline.at_most(seconds(10)), stop);
+  auto out = run_process_ok(spec, deadline.at_most(seconds(10)), stop_);
   if (!out) return fail_at(out.error().code, "the service", "step health: {}", out.error().what);
-  return check_life(deadline, stop);
+  return check_life(deadline);
 }
 
-Status Guests::wait_until_healthy(Deadline deadline, const std::stop_token& stop) {
+Status Guests::wait_until_healthy(Deadline deadline) {
   Status last;
   while (true) {
-    Status now = check_health(deadline.at_most(kHealthCheckMax), stop);
+    Status now = check_health(deadline.at_most(kHealthCheckMax));
     if (now) return now;
     // If the deadline cut this check short, the previous error is more useful.
     if (last || !deadline.expired()) last = std::move(now);
     if (deadline.expired()) return last;
     // Each check takes processor time from the starting control plane.
-    if (!sleep_until(deadline.at_most(milliseconds(topology_.k3s ? 2000 : 500)), stop))
+    if (!sleep_until(deadline.at_most(milliseconds(topology_.k3s ? 2000 : 500)), stop_))
       return fail(Errc::cancelled, "stopped");
   }
 }

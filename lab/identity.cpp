@@ -14,35 +14,17 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Status run(Argv argv, const fs::path& folder, const std::stop_token& stop,
-           std::string stdin_text = {}) {
-  ProcessSpec spec;
-  spec.argv = std::move(argv);
-  spec.working_folder = folder.string();
-  spec.stdin_text = std::move(stdin_text);
-  auto out = run_process_ok(spec, Deadline::after(std::chrono::seconds(60)), stop);
-  if (!out) return tl::unexpected(out.error());
-  return {};
-}
-
-bool file_exists(const fs::path& path) {
-  std::error_code ec;
-  return fs::exists(path, ec);
-}
-
 // Uses a temporary name so that an interruption leaves no partial key.
 Status ssh_key(const LabStore& store, const std::string& name, const std::stop_token& stop) {
   if (file_exists(store.file(name))) return {};
-  const std::string temporary = name + ".new";
+  const std::string temporary = store.file(name + ".new");
   std::error_code ec;
-  fs::remove(store.file(temporary), ec);
-  ERNSTFALL_CHECK(
-      run({"ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "ernstfall-lab", "-f", temporary},
-          store.folder(), stop));
-  fs::rename(store.file(temporary + ".pub"), store.file(name + ".pub"), ec);
-  if (!ec) fs::rename(store.file(temporary), store.file(name), ec);
-  if (ec) return fail_at(Errc::io, store.file(name).string(), "cannot keep: {}", ec.message());
-  return {};
+  fs::remove(temporary, ec);
+  ERNSTFALL_CHECK(run_briefly(
+      {{"ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "ernstfall-lab", "-f", temporary}},
+      stop));
+  ERNSTFALL_CHECK(keep_file(temporary + ".pub", store.file(name + ".pub")));
+  return keep_file(temporary, store.file(name));
 }
 
 Status certificates(const LabStore& store, const Topology& topology, const std::stop_token& stop) {
@@ -53,7 +35,7 @@ Status certificates(const LabStore& store, const Topology& topology, const std::
   Argv ca = common;
   ca.insert(ca.end(), {"-subj", "/CN=ernstfall lab " + topology.name, "-keyout", "ca.key", "-out",
                        "ca.pem", "-addext", "keyUsage=critical,keyCertSign"});
-  ERNSTFALL_CHECK(run(ca, store.folder(), stop));
+  ERNSTFALL_CHECK(run_briefly({.argv = ca, .working_folder = store.folder()}, stop));
   std::string names = "subjectAltName=DNS:" + topology.service_name;
   for (const LabNode& node : topology.nodes) names += ",DNS:" + node.name + ",IP:" + node.address;
   if (!topology.service_address.empty()) names += ",IP:" + topology.service_address;
@@ -62,11 +44,8 @@ Status certificates(const LabStore& store, const Topology& topology, const std::
                 {"-CA", "ca.pem", "-CAkey", "ca.key", "-subj", "/CN=" + topology.service_name,
                  "-addext", names, "-addext", "basicConstraints=critical,CA:FALSE", "-keyout",
                  "server.key", "-out", "server.pem.new"});
-  ERNSTFALL_CHECK(run(server, store.folder(), stop));
-  std::error_code ec;
-  fs::rename(store.file("server.pem.new"), store.file("server.pem"), ec);
-  if (ec) return fail_at(Errc::io, store.file("server.pem").string(), "{}", ec.message());
-  return {};
+  ERNSTFALL_CHECK(run_briefly({.argv = server, .working_folder = store.folder()}, stop));
+  return keep_file(store.file("server.pem.new"), store.file("server.pem"));
 }
 
 std::string new_secret(std::size_t length) {
@@ -80,11 +59,9 @@ Status password(const LabStore& store, const Topology& topology, const std::stop
   if (file_exists(store.file("htpasswd"))) return {};
   const std::string secret = new_secret(32);
   ERNSTFALL_CHECK(write_file_atomic(store.file("password"), secret + "\n", 0600));
-  ProcessSpec spec;
-  spec.argv = {"openssl", "passwd", "-apr1", "-stdin"};
-  spec.stdin_text = secret + "\n";
   ERNSTFALL_TRY(const std::string hash,
-                run_process_ok(spec, Deadline::after(std::chrono::seconds(20)), stop));
+                run_process_ok({{"openssl", "passwd", "-apr1", "-stdin"}, secret + "\n"},
+                               Deadline::after(std::chrono::seconds(20)), stop));
   return write_file_atomic(store.file("htpasswd"),
                            topology.service_user + ":" + std::string(trim(hash)) + "\n", 0600);
 }
@@ -108,11 +85,6 @@ Status opencloud_passwords(const LabStore& store, const Topology& topology,
   return write_file_atomic(store.file(kOpenCloudPasswordsFile), settings, 0600);
 }
 
-Status secret(const LabStore& store, const std::string& name, std::size_t length) {
-  if (file_exists(store.file(name))) return {};
-  return write_file_atomic(store.file(name), new_secret(length) + "\n", 0600);
-}
-
 Status known_hosts(const LabStore& store, const Topology& topology) {
   std::string lines;
   for (const LabNode& node : topology.nodes) {
@@ -125,14 +97,19 @@ Status known_hosts(const LabStore& store, const Topology& topology) {
 
 }  // namespace
 
+Status make_secret(const LabStore& store, const std::string& name, std::size_t length) {
+  if (file_exists(store.file(name))) return {};
+  return write_file_atomic(store.file(name), new_secret(length) + "\n", 0600);
+}
+
 Status make_secrets(const LabStore& store, const Topology& topology, const std::stop_token& stop) {
   ERNSTFALL_CHECK(ssh_key(store, "id", stop));
   for (const LabNode& node : topology.nodes)
     ERNSTFALL_CHECK(ssh_key(store, node.name + ".hostkey", stop));
   ERNSTFALL_CHECK(known_hosts(store, topology));
   constexpr std::size_t kIpmiTakes = 16;
-  if (topology.has_bmc()) ERNSTFALL_CHECK(secret(store, kBmcPasswordFile, kIpmiTakes));
-  if (topology.k3s) ERNSTFALL_CHECK(secret(store, kK3sTokenFile, 32));
+  if (topology.has_bmc()) ERNSTFALL_CHECK(make_secret(store, kBmcPasswordFile, kIpmiTakes));
+  if (topology.k3s) ERNSTFALL_CHECK(make_secret(store, kK3sTokenFile, 32));
   if (topology.service_name.empty()) return {};
   ERNSTFALL_CHECK(certificates(store, topology, stop));
   ERNSTFALL_CHECK(password(store, topology, stop));

@@ -16,6 +16,8 @@ inline constexpr const char* kOpenCloudPasswordsFile = "opencloud-passwords";
 // password (file `password`, 0600). Existing files are kept.
 Status make_secrets(const LabStore& store, const Topology& topology, const std::stop_token& stop);
 
+// A file in the lab's folder with so many random hex digits, unless it is there.
+Status make_secret(const LabStore& store, const std::string& name, std::size_t length);
 // The archive that the initial RAM disk unpacks over the node's root at each boot.
 Result<std::string> node_seed(const LabStore& store, const Topology& topology, const LabNode& node);
 

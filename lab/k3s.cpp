@@ -12,7 +12,7 @@ std::string unless_handed_over(std::string_view command) {
 
 }  // namespace
 
-Status Guests::make_k3s(Deadline deadline, const std::stop_token& stop) {
+Status Guests::make_k3s(Deadline deadline) {
   std::vector<Script> all;
   const auto start = [&all](const std::string& node, const std::string& unit) {
     all.push_back({node, unit, fmt::format("enable {0}\nsystemctl start {0}\n", unit)});
@@ -32,35 +32,34 @@ Status Guests::make_k3s(Deadline deadline, const std::stop_token& stop) {
     if (topology_.runs_k3s(node.name))
       start(node.name, node.name == topology_.k3s->server ? "k3s.service" : "k3s-agent.service");
   }
-  ERNSTFALL_CHECK(scripts(all, deadline, stop));
-  return install_stock_pods(deadline, stop);
+  ERNSTFALL_CHECK(scripts(all, deadline));
+  return install_stock_pods(deadline);
 }
 
 // The server applies its manifests at every start, so the pod is back after a reset.
-Status Guests::stop_pod(Deadline deadline, const std::stop_token& stop) {
+Status Guests::stop_pod(Deadline deadline) {
   ERNSTFALL_CHECK(script(topology_.k3s->server, "service",
                          "kubectl scale deployment cloud --replicas=0\n"
                          "kubectl delete pod --selector app=cloud --ignore-not-found\n",
-                         deadline, stop));
+                         deadline));
   return script(topology_.drbd_primary, "volume",
                 unless_handed_over("systemctl stop srv-cloud.mount cloud-primary.service"),
-                deadline, stop);
+                deadline);
 }
 
-Status Guests::start_pod(Deadline deadline, const std::stop_token& stop) {
+Status Guests::start_pod(Deadline deadline) {
   ERNSTFALL_CHECK(script(topology_.drbd_primary, "volume",
-                         unless_handed_over("systemctl start srv-cloud.mount"), deadline, stop));
-  if (topology_.has_stock_k3s()) return start_stock_pod(deadline, stop);
+                         unless_handed_over("systemctl start srv-cloud.mount"), deadline));
+  if (topology_.has_stock_k3s()) return start_stock_pod(deadline);
   // K3s creates the Deployment some time after its first start.
   return script(topology_.k3s->server, "service",
-                "until kubectl scale deployment cloud --replicas=1; do sleep 2; done\n", deadline,
-                stop);
+                "until kubectl scale deployment cloud --replicas=1; do sleep 2; done\n", deadline);
 }
 
 // Healthy means that every node is Ready and every Deployment is complete. Leases must be fresh,
 // because a dead kubelet stays Ready for a while. No unit may still be starting, or a run would
 // blame its changes on the fault.
-Status Guests::check_k3s(Deadline deadline, const std::stop_token& stop) {
+Status Guests::check_k3s(Deadline deadline) {
   std::vector<Script> all;
   for (const LabNode& node : topology_.nodes)
     if (topology_.runs_k3s(node.name))
@@ -71,7 +70,7 @@ Status Guests::check_k3s(Deadline deadline, const std::stop_token& stop) {
            "[ -z \"$starting\" ] || { echo \"still starting:\" $starting >&2; exit 1; }\n"});
   all.push_back({topology_.k3s->server, "health of Kubernetes",
                  fmt::format("/usr/local/sbin/k3s-health {}\n", all.size())});
-  return scripts(all, deadline, stop);
+  return scripts(all, deadline);
 }
 
 }  // namespace ernstfall

@@ -60,8 +60,8 @@ Result<LabStatus> lab_status(const std::string& lab);
 std::vector<std::string> list_labs();
 
 // Saves or restores the disks and memory of all machines together. Restoring steps their clocks.
-Status lab_snapshot(const std::string& lab, const std::stop_token& stop, const Say& say);
-Status lab_reset(const std::string& lab, const std::stop_token& stop, const Say& say);
+Status lab_snapshot(const std::string& name, const std::stop_token& stop, const Say& say);
+Status lab_reset(const std::string& name, const std::stop_token& stop, const Say& say);
 
 // Moves the calling process, which must have one thread only, into the lab's network.
 Status enter_lab_namespace(const std::string& lab);

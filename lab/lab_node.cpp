@@ -8,24 +8,6 @@
 #include "lab/store.h"
 
 namespace ernstfall {
-namespace {
-
-Result<const LabNode*> node_of_lab(const Topology& topology, const std::string& lab,
-                                   const std::string& node) {
-  const LabNode* found = topology.find(node);
-  if (found == nullptr) return fail(Errc::usage, "lab {} has no node \"{}\"", lab, node);
-  return found;
-}
-
-Result<std::unique_ptr<Machine>> machine_of(const std::string& lab, const std::string& node) {
-  ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
-  ERNSTFALL_TRY(const Topology topology, store.topology());
-  ERNSTFALL_TRY(const LabNode* found, node_of_lab(topology, lab, node));
-  ERNSTFALL_TRY(const LabState state, store.state());
-  return make_machine(store, topology, *found, state);
-}
-
-}  // namespace
 
 Result<std::vector<std::string>> lab_ssh_argv(const std::string& lab, const std::string& node) {
   if (const auto k3d = K3dLab::open(lab)) {
@@ -35,16 +17,15 @@ Result<std::vector<std::string>> lab_ssh_argv(const std::string& lab, const std:
     return Argv{"docker", "exec", has_terminal ? "-it" : "-i", container,
                 "sh",     "-c",   R"(eval "${1:-exec sh}")",   "sh"};
   }
-  ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
-  ERNSTFALL_TRY(const Topology topology, store.topology());
-  ERNSTFALL_TRY(const LabNode* found, node_of_lab(topology, lab, node));
+  ERNSTFALL_TRY(const Lab opened, Lab::open(lab));
+  ERNSTFALL_TRY(const LabNode* found, opened.node(node));
   return Argv{"ssh",
               "-i",
-              store.file("id").string(),
+              opened.store.file("id").string(),
               "-o",
               "IdentitiesOnly=yes",
               "-o",
-              "UserKnownHostsFile=" + store.file("known_hosts").string(),
+              "UserKnownHostsFile=" + opened.store.file("known_hosts").string(),
               "-o",
               "StrictHostKeyChecking=yes",
               "-o",
@@ -57,15 +38,13 @@ Result<std::vector<std::string>> lab_ssh_argv(const std::string& lab, const std:
 Status lab_power(const std::string& lab, const std::string& node, LabPower what, Deadline deadline,
                  const std::stop_token& stop) {
   if (const auto k3d = K3dLab::open(lab)) return k3d->power(node, what, deadline, stop);
-  ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
-  ERNSTFALL_TRY(const Topology topology, store.topology());
-  ERNSTFALL_TRY(const LabNode* found, node_of_lab(topology, lab, node));
+  ERNSTFALL_TRY(const Lab opened, Lab::open(lab));
+  ERNSTFALL_TRY(const LabNode* found, opened.node(node));
   // One power command per node at a time.
   ERNSTFALL_TRY(const Fd lock, lock_lab(lab, "power-" + node));
   if (stop.stop_requested())
     return fail_at(Errc::cancelled, node, "stopped before the power was switched");
-  ERNSTFALL_TRY(const LabState state, store.state());
-  const auto machine = make_machine(store, topology, *found, state);
+  const auto machine = make_machine(opened, *found);
   if (what != LabPower::on) ERNSTFALL_CHECK(machine->cut_power(deadline));
   if (what == LabPower::off) return {};
   return machine->start(stop);
@@ -73,15 +52,17 @@ Status lab_power(const std::string& lab, const std::string& node, LabPower what,
 
 Result<bool> lab_power_status(const std::string& lab, const std::string& node) {
   if (const auto k3d = K3dLab::open(lab)) return k3d->is_on(node);
-  ERNSTFALL_TRY(const auto machine, machine_of(lab, node));
-  return machine->is_on({});
+  ERNSTFALL_TRY(const Lab opened, Lab::open(lab));
+  ERNSTFALL_TRY(const LabNode* found, opened.node(node));
+  return make_machine(opened, *found)->is_on({});
 }
 
 Result<std::string> lab_console(const std::string& lab, const std::string& node,
                                 const std::stop_token& stop) {
   if (const auto k3d = K3dLab::open(lab)) return k3d->console(node, stop);
-  ERNSTFALL_TRY(const auto machine, machine_of(lab, node));
-  return machine->console(stop);
+  ERNSTFALL_TRY(const Lab opened, Lab::open(lab));
+  ERNSTFALL_TRY(const LabNode* found, opened.node(node));
+  return make_machine(opened, *found)->console(stop);
 }
 
 }  // namespace ernstfall

@@ -61,18 +61,16 @@ Nanos files_max(const Topology& topology) {
 // The steps of `up`. Each is safe to repeat, so `up` resumes by running them all again.
 class BringUp {
  public:
-  BringUp(LabStore store, Topology topology, const LabUpOptions& options,
-          const std::stop_token& stop)
-      : store_(std::move(store)), topology_(std::move(topology)), options_(options), stop_(stop) {}
+  BringUp(Lab& lab, const LabUpOptions& options, const std::stop_token& stop)
+      : lab_(lab), options_(options), stop_(stop) {}
 
   Status execute() {
-    ERNSTFALL_TRY(state_, store_.state());
     ERNSTFALL_CHECK(prepare());
     options_.say("machines: " + describe_machines(state_));
     ERNSTFALL_CHECK(make_secrets(store_, topology_, stop_));
     ERNSTFALL_CHECK(prepare_disks());
     ERNSTFALL_CHECK(store_.save(state_));
-    ERNSTFALL_CHECK(ensure_network(store_, topology_, stop_));
+    ERNSTFALL_CHECK(ensure_network(lab_, stop_));
     ERNSTFALL_CHECK(enter_lab_namespace(store_.name()));
     ERNSTFALL_CHECK(ensure_bmcs(store_, topology_, stop_));
     ERNSTFALL_CHECK(boot());
@@ -86,7 +84,6 @@ class BringUp {
     state_.done.insert(step);
     return store_.save(state_);
   }
-  Machines machines() const { return all_machines(store_, topology_, state_); }
 
   // Builds the image and chooses the machine kinds in parallel.
   Status prepare() {
@@ -130,7 +127,7 @@ class BringUp {
       return fail(Errc::refused, "the image of lab {} has changed; make it anew: {}", store_.name(),
                   lab_command("up --fresh", store_.name()));
     if (options_.fresh) {
-      for (const auto& machine : machines())
+      for (const auto& machine : all_machines(lab_))
         ERNSTFALL_CHECK(machine->cut_power(Deadline::after(seconds(10))));
       state_ = LabState{};
     }
@@ -146,10 +143,9 @@ class BringUp {
 
   Status prepare_disks() {
     const bool all_new = !done("disks");
-    if (topology_.libvirt)
-      ERNSTFALL_CHECK(ensure_libvirt_files(store_, topology_, state_, all_new, stop_));
+    if (topology_.libvirt) ERNSTFALL_CHECK(ensure_libvirt_files(lab_, all_new, stop_));
     for (const LabNode& node : topology_.nodes) {
-      const auto machine = make_machine(store_, topology_, node, state_);
+      const auto machine = make_machine(lab_, node);
       ERNSTFALL_TRY(const bool on, machine->is_on(stop_));
       if (on) {
         if (!all_new) continue;
@@ -167,7 +163,7 @@ class BringUp {
   }
 
   Status boot() {
-    const auto machines = this->machines();
+    const auto machines = all_machines(lab_);
     std::ptrdiff_t running = 0;
     for (const auto& machine : machines) {
       ERNSTFALL_TRY(const bool on, machine->is_on(stop_));
@@ -178,8 +174,8 @@ class BringUp {
     for (const auto& machine : machines) ERNSTFALL_CHECK(machine->start(stop_));
     const auto booting = static_cast<std::ptrdiff_t>(machines.size()) - running;
     options_.say(booting == 0 ? "machines: running" : fmt::format("machines: {} booting", booting));
-    ERNSTFALL_TRY(Guests guests, Guests::open(store_, topology_));
-    ERNSTFALL_CHECK(guests.wait_for_ssh(Deadline::after(kBootMax), stop_));
+    ERNSTFALL_TRY(Guests guests, Guests::open(lab_, stop_));
+    ERNSTFALL_CHECK(guests.wait_for_ssh(Deadline::after(kBootMax)));
     const double boot_seconds = to_seconds(clock.now());
     if (running == 0) {
       state_.boot_seconds = boot_seconds;
@@ -192,7 +188,7 @@ class BringUp {
   Status resume() {
     const RunClock clock;
     options_.say("machines: from the snapshot");
-    if (const auto resumed = resume_all(store_, topology_, state_, stop_); !resumed) {
+    if (const auto resumed = resume_all(lab_, stop_); !resumed) {
       if (resumed.error().code == Errc::cancelled) return resumed;
       return fail(resumed.error().code, "{}\nthe snapshot cannot be used; make the lab anew: {}",
                   to_string(resumed.error()), lab_command("up --fresh", store_.name()));
@@ -203,22 +199,22 @@ class BringUp {
   }
 
   Status first_start() {
-    ERNSTFALL_TRY(Guests guests, Guests::open(store_, topology_));
+    ERNSTFALL_TRY(Guests guests, Guests::open(lab_, stop_));
     if (!done("drbd")) {
       if (!topology_.drbd_resource.empty()) options_.say("DRBD: first start");
-      ERNSTFALL_CHECK(guests.make_drbd(Deadline::after(kSetupMax), stop_));
+      ERNSTFALL_CHECK(guests.make_drbd(Deadline::after(kSetupMax)));
       ERNSTFALL_CHECK(mark("drbd"));
     }
     if (!done("life")) {
       if (topology_.volume.files > 0) options_.say("users' files");
-      ERNSTFALL_CHECK(guests.make_life(Deadline::after(kSetupMax + files_max(topology_)), stop_));
+      ERNSTFALL_CHECK(guests.make_life(Deadline::after(kSetupMax + files_max(topology_))));
       ERNSTFALL_CHECK(mark("life"));
     }
     if (!done("service")) {
       options_.say(topology_.k3s ? "Kubernetes and the service: first start"
                                  : "service: first start");
       ERNSTFALL_CHECK(guests.make_service(
-          Deadline::after(topology_.has_stock_k3s() ? 2 * kSetupMax : kSetupMax), stop_));
+          Deadline::after(topology_.has_stock_k3s() ? 2 * kSetupMax : kSetupMax)));
       ERNSTFALL_CHECK(mark("service"));
     }
     return {};
@@ -230,11 +226,12 @@ class BringUp {
     return write_cluster_files(store_, topology_, time_scale);
   }
 
-  LabStore store_;
-  Topology topology_;
-  LabUpOptions options_;
-  std::stop_token stop_;
-  LabState state_;
+  Lab& lab_;
+  const LabStore& store_ = lab_.store;
+  Topology& topology_ = lab_.topology;
+  LabState& state_ = lab_.state;
+  const LabUpOptions& options_;
+  const std::stop_token& stop_;
 };
 
 // Reports everything that a new lab lacks in one error, before anything is created.
@@ -296,21 +293,22 @@ Status lab_up(const LabUpOptions& options, const std::stop_token& stop) {
   if (file != store.file("topology.yaml"))
     ERNSTFALL_CHECK(write_file_atomic(store.file(kTopologyPath), fs::absolute(file).string()));
   if (topology.k3d) return K3dLab(store).up(*topology.k3d, options, stop);
-  ERNSTFALL_CHECK(BringUp(store, topology, options, stop).execute());
   ERNSTFALL_TRY(const LabState state, store.state());
-  ERNSTFALL_TRY(Guests guests, Guests::open(store, topology));
+  Lab lab{store, topology, state};
+  ERNSTFALL_CHECK(BringUp(lab, options, stop).execute());
+  ERNSTFALL_TRY(Guests guests, Guests::open(lab, stop));
   const Deadline deadline = Deadline::after(kSetupMax);
-  if (!state.has_snapshot) {
-    const bool memory = keep_memory(all_machines(store, topology, state));
+  if (!lab.state.has_snapshot) {
+    const bool memory = keep_memory(all_machines(lab));
     // K3s or the service manager has to finish its own first start.
     if (memory || topology.k3s || !topology.service_manager.empty())
-      ERNSTFALL_CHECK(guests.start_service(deadline, stop));
+      ERNSTFALL_CHECK(guests.start_service(deadline));
     // If only disks are saved, a running service would make every reset look like a crash and
     // resync.
-    if (!memory) ERNSTFALL_CHECK(guests.stop_service(deadline, stop));
-    ERNSTFALL_CHECK(save_all(name, stop, options.say));
+    if (!memory) ERNSTFALL_CHECK(guests.stop_service(deadline));
+    ERNSTFALL_CHECK(save_all(lab, stop, options.say));
   }
-  ERNSTFALL_CHECK(guests.start_service(Deadline::after(kSetupMax), stop));
+  ERNSTFALL_CHECK(guests.start_service(Deadline::after(kSetupMax)));
   options.say(name + " is up");
   return {};
 }

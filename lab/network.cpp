@@ -49,20 +49,16 @@ Status start_holder(const LabStore& store, const std::stop_token& stop) {
   const Deadline deadline = Deadline::after(std::chrono::seconds(10));
   ERNSTFALL_TRY(const std::uint64_t ticks, process_start_ticks(pid));
   // The namespace is ready once it differs from this process's and unshare has exec'd.
-  while (true) {
-    const auto name = read_file(fmt::format("/proc/{}/comm", pid), 64);
-    if (!process_alive(pid, ticks)) {
-      const auto log = read_file(store.file("namespace.log"), 1U << 16U);
-      return fail(Errc::unsupported, "no network namespace could be made: {}",
-                  log ? trim(*log) : "");
-    }
-    if (name && trim(*name) == "sleep" &&
-        !same_namespace(namespace_file(pid, "net"), "/proc/self/ns/net"))
-      break;
-    if (deadline.expired()) return fail(Errc::timeout, "the lab's namespace does not appear");
-    if (!sleep_until(deadline.at_most(std::chrono::milliseconds(5)), stop))
-      return fail(Errc::cancelled, "stopped");
-  }
+  const bool has_answered = poll_until(deadline, Millis(5), stop, [&] {
+    return !process_alive(pid, ticks) ||
+           (trim(read_file(fmt::format("/proc/{}/comm", pid), 64).value_or("")) == "sleep" &&
+            !same_namespace(namespace_file(pid, "net"), "/proc/self/ns/net"));
+  });
+  if (!process_alive(pid, ticks))
+    return fail(Errc::unsupported, "no network namespace could be made: {}",
+                trim(read_file(store.file("namespace.log")).value_or("")));
+  if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
+  if (!has_answered) return fail(Errc::timeout, "the lab's namespace does not appear");
   return store.remember_process(kNamespaceProcess, pid);
 }
 
@@ -79,10 +75,20 @@ std::string network_commands(const Topology& topology) {
   return lines;
 }
 
-Status start_lines_and_hoster(const LabStore& store, const Topology& topology,
-                              const std::stop_token& stop) {
-  ERNSTFALL_CHECK(ensure_lines(store, topology, stop));
-  return ensure_hoster(store, topology, stop);
+Status ensure_devices(const Lab& lab, const std::stop_token& stop) {
+  const Deadline deadline = Deadline::after(std::chrono::seconds(20));
+  // This is created last, so if it exists, everything does.
+  const std::string last = tap_name(lab.topology, lab.topology.nodes.back().name);
+  ERNSTFALL_TRY(const ProcessSpec look, in_lab(lab.store, {"ip", "link", "show", last, "up"}));
+  ERNSTFALL_TRY(ProcessResult seen, run_process(look, deadline, stop));
+  if (seen.ok() && !seen.out.empty()) return {};
+  // -force: what an interrupted `up` already made is not an error.
+  ERNSTFALL_TRY(ProcessSpec make, in_lab(lab.store, {"ip", "-force", "-batch", "-"}));
+  make.stdin_text = network_commands(lab.topology);
+  ERNSTFALL_CHECK(run_process(make, deadline, stop));
+  ERNSTFALL_TRY(seen, run_process(look, deadline, stop));
+  if (seen.ok() && !seen.out.empty()) return {};
+  return fail(Errc::unsupported, "the lab's network cannot be made: {}", seen.summary());
 }
 
 }  // namespace
@@ -93,17 +99,23 @@ std::string tap_name(const Topology& topology, std::string_view node) {
   return "tap-none";
 }
 
-Result<Argv> enter_prefix(const LabStore& store) {
-  ERNSTFALL_TRY(const Topology topology, store.topology());
-  if (topology.libvirt) return Argv{};
+Result<ProcessSpec> in_lab(const LabStore& store, const Argv& argv) {
   ERNSTFALL_TRY(const ProcessId process, holder(store));
-  if (same_namespace(namespace_file(process.pid, "net"), "/proc/self/ns/net")) return Argv{};
-  Argv prefix{"nsenter", "--net=" + namespace_file(process.pid, "net")};
-  if (!same_namespace(namespace_file(process.pid, "user"), "/proc/self/ns/user"))
-    prefix.insert(prefix.end(),
-                  {"--user=" + namespace_file(process.pid, "user"), "--preserve-credentials"});
-  prefix.push_back("--");
-  return prefix;
+  ProcessSpec spec{.argv = argv, .extra_env = {{kLabMark, store.folder().string()}}};
+  const std::string net = namespace_file(process.pid, "net");
+  const std::string user = namespace_file(process.pid, "user");
+  if (same_namespace(net, "/proc/self/ns/net")) return spec;
+  spec.argv.insert(spec.argv.begin(), {"nsenter", "--net=" + net, "--"});
+  if (!same_namespace(user, "/proc/self/ns/user"))
+    spec.argv.insert(spec.argv.begin() + 2, {"--user=" + user, "--preserve-credentials"});
+  return spec;
+}
+
+Status start_in_lab(const LabStore& store, const std::string& name, const Argv& argv,
+                    const std::filesystem::path& log) {
+  ERNSTFALL_TRY(const ProcessSpec spec, in_lab(store, argv));
+  ERNSTFALL_TRY(const int pid, spawn_detached(spec, log.string()));
+  return store.remember_process(name, pid);
 }
 
 Status check_network(const Topology& topology, const std::stop_token& stop) {
@@ -113,31 +125,15 @@ Status check_network(const Topology& topology, const std::stop_token& stop) {
   return {};
 }
 
-Status ensure_network(const LabStore& store, const Topology& topology,
-                      const std::stop_token& stop) {
-  if (topology.libvirt) return ensure_libvirt_network(store, topology, stop);
-  if (!store.process(kNamespaceProcess)) {
-    ERNSTFALL_CHECK(check_network(topology, stop));
-    ERNSTFALL_CHECK(start_holder(store, stop));
+Status ensure_network(const Lab& lab, const std::stop_token& stop) {
+  if (lab.topology.libvirt) return ensure_libvirt_network(lab, stop);
+  if (!lab.store.process(kNamespaceProcess)) {
+    ERNSTFALL_CHECK(check_network(lab.topology, stop));
+    ERNSTFALL_CHECK(start_holder(lab.store, stop));
   }
-  ERNSTFALL_TRY(const Argv prefix, enter_prefix(store));
-  const Deadline deadline = Deadline::after(std::chrono::seconds(20));
-  ProcessSpec look;
-  look.argv = prefix;
-  // This is created last, so if it exists, everything does.
-  look.argv.insert(look.argv.end(),
-                   {"ip", "link", "show", tap_name(topology, topology.nodes.back().name), "up"});
-  ERNSTFALL_TRY(const ProcessResult seen, run_process(look, deadline, stop));
-  if (seen.ok() && !seen.out.empty()) return start_lines_and_hoster(store, topology, stop);
-  ProcessSpec make;
-  make.argv = prefix;
-  // -force: what an interrupted `up` already made is not an error.
-  make.argv.insert(make.argv.end(), {"ip", "-force", "-batch", "-"});
-  make.stdin_text = network_commands(topology);
-  ERNSTFALL_CHECK(run_process(make, deadline, stop));
-  ERNSTFALL_TRY(const ProcessResult check, run_process(look, deadline, stop));
-  if (check.ok() && !check.out.empty()) return start_lines_and_hoster(store, topology, stop);
-  return fail(Errc::unsupported, "the lab's network cannot be made: {}", check.summary());
+  ERNSTFALL_CHECK(ensure_devices(lab, stop));
+  ERNSTFALL_CHECK(ensure_lines(lab.store, lab.topology, stop));
+  return ensure_hoster(lab.store, lab.topology, stop);
 }
 
 Status enter_lab_namespace(const std::string& lab) {

@@ -3,10 +3,10 @@
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/hash.h"
 #include "lab/bmc.h"
-#include "lab/cpio.h"
 #include "lab/hoster/hoster.h"
 #include "lab/identity.h"
 #include "lab/life/files.h"
+#include "lab/seed.h"
 #include "lab/stock_k3s.h"
 #include "lab/topology_drbd.h"
 
@@ -92,131 +92,80 @@ std::string hosts_file(const Topology& topology) {
   return hosts;
 }
 
-// The files that a node gets at boot; lab/kernels/lay-seed copies them over its root.
-class NodeSeed {
- public:
-  NodeSeed(const LabStore& store, const Topology& topology, const LabNode& node)
-      : store_(store), topology_(topology), node_(node) {}
+void add_names(Seed& seed, const Topology& topology, const LabNode& node) {
+  seed.add("etc/hosts", hosts_file(topology));
+  std::string targets = "- targets:\n";
+  for (const LabNode& other : topology.nodes) targets += "    - '" + other.name + ":9100'\n";
+  seed.add("etc/prometheus/nodes.yaml", targets);
+  seed.add_identity("etc/hostname", node.name + "\n");
+  seed.add_identity("etc/node-address", node.address + "/" + topology.prefix_length() + "\n");
+  seed.add_identity("etc/machine-id",
+                    sha256_hex(topology.name + "/" + node.name).substr(0, 32) + "\n");
+}
 
-  Result<std::string> make() {
-    ERNSTFALL_CHECK(add_files());
-    for (const char* program : {"init", "lay-seed"}) {
-      ERNSTFALL_TRY(const std::string text, read_file(data_folder() / "lab/kernels" / program));
-      cpio_.file(program, text, 0755);
-    }
-    cpio_.file("seeded", list_);
-    return cpio_.finish();
-  }
+void add_keys(Seed& seed, const LabStore& store, const Topology& topology, const LabNode& node) {
+  const auto own = [&](const char* file) { return seed.read(store.node_file(node.name, file)); };
+  seed.add_identity("etc/ssh/ssh_host_ed25519_key", own("hostkey"), 0600);
+  seed.add_identity("etc/ssh/ssh_host_ed25519_key.pub", own("hostkey.pub"));
+  // One file for the image's sshd_config, and one that the user can add keys to.
+  seed.add_identity("etc/ssh/lab_keys", seed.read(store.file("id.pub")), 0600);
+  seed.add("root/.ssh/authorized_keys", seed.read(store.file("id.pub")), 0600);
+  // Each node of the pair may fence the other.
+  if (topology.in_pair(node.name) && topology.has_bmc())
+    seed.add_identity("etc/bmc/password", seed.read(store.file(kBmcPasswordFile)), 0600);
+}
 
- private:
-  Status add_files() {
-    add_names();
-    ERNSTFALL_CHECK(add_keys());
-    if (topology_.runs_drbd(node_.name))
-      add("etc/drbd.d/" + topology_.drbd_resource + ".res", drbd_configuration(topology_));
-    if (topology_.runs_k3s(node_.name)) ERNSTFALL_CHECK(add_k3s());
-    ERNSTFALL_TRY(const auto life, life_files(store_, topology_, node_.name));
-    for (const LifeFile& file : life) add(file.path, file.content, file.mode);
-    ERNSTFALL_TRY(const auto of_hoster, hoster_files(store_, topology_));
-    for (const LifeFile& file : of_hoster) add(file.path, file.content, file.mode);
-    if (topology_.service_name.empty()) return {};
-    ERNSTFALL_CHECK(copy("etc/ssl/cloud/ca.pem", store_.file("ca.pem"), 0644));
-    if (topology_.in_pair(node_.name)) ERNSTFALL_CHECK(add_service());
-    const bool installs_ingress = topology_.has_stock_k3s() && node_.name == topology_.k3s->server;
-    if (node_.name == topology_.ingress || installs_ingress) ERNSTFALL_CHECK(add_ingress());
-    return {};
-  }
-  // Copied only if it changed since the last boot, so edits on the node survive.
-  void add(const std::string& path, const std::string& content, unsigned mode = 0644) {
-    cpio_.file("seed/" + path, content, mode);
-    list_ += sha256_hex(fmt::format("{:o} {}", mode, content)).substr(0, 16) + " " + path + "\n";
-  }
-  Status copy(const std::string& path, const std::filesystem::path& from, unsigned mode) {
-    ERNSTFALL_TRY(const std::string content, read_file(from));
-    add(path, content, mode);
-    return {};
-  }
-  // Copied at every boot: the lab needs it to reach the node.
-  void add_identity(const std::string& path, const std::string& content, unsigned mode = 0644) {
-    cpio_.file("identity/" + path, content, mode);
-  }
-  Status copy_identity(const std::string& path, const std::filesystem::path& from, unsigned mode) {
-    ERNSTFALL_TRY(const std::string content, read_file(from));
-    add_identity(path, content, mode);
-    return {};
-  }
+std::string k3s_settings(const Topology& topology, const LabNode& node, const std::string& token) {
+  const LabK3s& k3s = topology.k3s.value();
+  const std::string url =
+      node.name == k3s.server ? "" : "https://" + topology.find(k3s.server)->address + ":6443";
+  return fmt::format(
+      "K3S_TOKEN={}\nK3S_URL={}\nNODE_ADDRESS={}\nNODE_GRACE_S={}\nPOD_TOLERATION_S={}\n"
+      "NODE_MONITOR_S={}\nNODE_STATUS_S={}\n{}",
+      trim(token), url, node.address, k3s.node_grace / std::chrono::seconds(1),
+      k3s.pod_toleration / std::chrono::seconds(1), topology.default_timings ? 5 : 2,
+      topology.default_timings ? 10 : 4, stock_k3s_settings(topology));
+}
 
-  void add_names() {
-    add("etc/hosts", hosts_file(topology_));
-    std::string targets = "- targets:\n";
-    for (const LabNode& node : topology_.nodes) targets += "    - '" + node.name + ":9100'\n";
-    add("etc/prometheus/nodes.yaml", targets);
-    add_identity("etc/hostname", node_.name + "\n");
-    add_identity("etc/node-address", node_.address + "/" + topology_.prefix_length() + "\n");
-    add_identity("etc/machine-id",
-                 sha256_hex(topology_.name + "/" + node_.name).substr(0, 32) + "\n");
-  }
-  Status add_keys() {
-    const auto own = [&](const char* file) { return store_.node_file(node_.name, file); };
-    ERNSTFALL_CHECK(copy_identity("etc/ssh/ssh_host_ed25519_key", own("hostkey"), 0600));
-    ERNSTFALL_CHECK(copy_identity("etc/ssh/ssh_host_ed25519_key.pub", own("hostkey.pub"), 0644));
-    // One file for the image's sshd_config, and one that the user can add keys to.
-    ERNSTFALL_CHECK(copy_identity("etc/ssh/lab_keys", store_.file("id.pub"), 0600));
-    ERNSTFALL_CHECK(copy("root/.ssh/authorized_keys", store_.file("id.pub"), 0600));
-    // Each node of the pair may fence the other.
-    if (!topology_.in_pair(node_.name) || !topology_.has_bmc()) return {};
-    return copy_identity("etc/bmc/password", store_.file(kBmcPasswordFile), 0600);
-  }
-  Status add_k3s() {
-    ERNSTFALL_TRY(const std::string token, read_file(store_.file(kK3sTokenFile)));
-    const std::string& server = topology_.k3s->server;
-    const std::string url =
-        node_.name == server ? "" : "https://" + topology_.find(server)->address + ":6443";
-    add("etc/k3s.env",
-        fmt::format(
-            "K3S_TOKEN={}\nK3S_URL={}\nNODE_ADDRESS={}\nNODE_GRACE_S={}\nPOD_TOLERATION_S={}\n"
-            "NODE_MONITOR_S={}\nNODE_STATUS_S={}\n",
-            trim(token), url, node_.address, topology_.k3s->node_grace / std::chrono::seconds(1),
-            topology_.k3s->pod_toleration / std::chrono::seconds(1),
-            topology_.default_timings ? 5 : 2, topology_.default_timings ? 10 : 4) +
-            stock_k3s_settings(topology_),
-        0600);
-    return {};
-  }
-  Status add_service() {
-    ERNSTFALL_CHECK(copy("etc/ssl/cloud/server.pem", store_.file("server.pem"), 0644));
-    ERNSTFALL_CHECK(copy("etc/ssl/cloud/server.key", store_.file("server.key"), 0600));
-    if (topology_.runs_opencloud) {
-      ERNSTFALL_TRY(const std::string passwords, read_file(store_.file(kOpenCloudPasswordsFile)));
-      add("etc/opencloud/secret.env",
-          fmt::format("{}OC_URL=https://{}\n", passwords, topology_.service_name), 0600);
-    }
+void add_service(Seed& seed, const LabStore& store, const Topology& topology, const LabNode& node) {
+  const auto kept = [&](const char* file) { return seed.read(store.file(file)); };
+  seed.add("etc/ssl/cloud/ca.pem", kept("ca.pem"));
+  if (topology.in_pair(node.name)) {
+    seed.add("etc/ssl/cloud/server.pem", kept("server.pem"));
+    seed.add("etc/ssl/cloud/server.key", kept("server.key"), 0600);
+    if (topology.runs_opencloud)
+      seed.add("etc/opencloud/secret.env",
+               kept(kOpenCloudPasswordsFile) + "OC_URL=https://" + topology.service_name + "\n",
+               0600);
     // Read by Apache's worker processes, which are not root.
-    return copy("etc/apache2/cloud.htpasswd", store_.file("htpasswd"), 0644);
+    seed.add("etc/apache2/cloud.htpasswd", kept("htpasswd"));
   }
-  Status add_ingress() {
-    ERNSTFALL_TRY(const std::string certificate, read_file(store_.file("server.pem")));
-    ERNSTFALL_TRY(const std::string key, read_file(store_.file("server.key")));
-    add("etc/ssl/cloud/ingress.pem", certificate + key, 0600);
-    if (topology_.k3s && !topology_.k3s->stock)
-      add("etc/haproxy/active", fmt::format("ACTIVE_ADDRESS={}\nOTHER_ADDRESS={}\n",
-                                            topology_.find(topology_.drbd_primary)->address,
-                                            topology_.find(topology_.drbd_secondary)->address));
-    return {};
-  }
-
-  const LabStore& store_;
-  const Topology& topology_;
-  const LabNode& node_;
-  CpioWriter cpio_;
-  std::string list_;  // "HASH FILE" for each file from add()
-};
+  const bool installs_ingress =
+      topology.k3s && topology.k3s->stock && node.name == topology.k3s->server;
+  if (node.name != topology.ingress && !installs_ingress) return;
+  seed.add("etc/ssl/cloud/ingress.pem", kept("server.pem") + kept("server.key"), 0600);
+  if (topology.k3s && !topology.k3s->stock)
+    seed.add("etc/haproxy/active", fmt::format("ACTIVE_ADDRESS={}\nOTHER_ADDRESS={}\n",
+                                               topology.find(topology.drbd_primary)->address,
+                                               topology.find(topology.drbd_secondary)->address));
+}
 
 }  // namespace
 
 Result<std::string> node_seed(const LabStore& store, const Topology& topology,
                               const LabNode& node) {
-  return NodeSeed(store, topology, node).make();
+  Seed seed;
+  add_names(seed, topology, node);
+  add_keys(seed, store, topology, node);
+  if (topology.runs_drbd(node.name))
+    seed.add("etc/drbd.d/" + topology.drbd_resource + ".res", drbd_configuration(topology));
+  if (topology.runs_k3s(node.name))
+    seed.add("etc/k3s.env", k3s_settings(topology, node, seed.read(store.file(kK3sTokenFile))),
+             0600);
+  add_life_files(seed, store, topology, node.name);
+  ERNSTFALL_CHECK(add_hoster_files(seed, store, topology));
+  if (!topology.service_name.empty()) add_service(seed, store, topology, node);
+  return seed.finish();
 }
 
 }  // namespace ernstfall

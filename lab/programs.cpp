@@ -5,6 +5,7 @@
 #include <string>
 
 #include "harness/foundation/core/environment.h"
+#include "harness/foundation/core/lists.h"
 #include "lab/bmc.h"
 #include "lab/store.h"
 
@@ -14,9 +15,8 @@ namespace fs = std::filesystem;
 
 std::vector<Tool> tools_of_lab(const Topology& topology, bool as_root) {
   const auto has = [&topology](std::initializer_list<MachineKind> kinds) {
-    return std::any_of(topology.nodes.begin(), topology.nodes.end(), [&](const LabNode& node) {
-      return std::find(kinds.begin(), kinds.end(), node.machine) != kinds.end();
-    });
+    return std::any_of(topology.nodes.begin(), topology.nodes.end(),
+                       [&](const LabNode& node) { return contains(kinds, node.machine); });
   };
   std::vector<Tool> tools{
       {"mmdebstrap", "mmdebstrap"},
@@ -135,8 +135,7 @@ Result<fs::path> drbd_reactor_overlay(const LabStore& store, const Say& say,
   const fs::path named = named_program(kDrbdReactor, {});
   if (!named.empty())
     ERNSTFALL_CHECK(run_lab_script({"keep-reactor", named.string(), kept.string()}, say, stop));
-  std::error_code ec;
-  return fs::exists(kept, ec) ? kept : fs::path();
+  return file_exists(kept) ? kept : fs::path();
 }
 
 bool can_get_kubernetes() {

@@ -62,7 +62,7 @@ std::string stock_k3s_settings(const Topology& lab) {
                      join(timings, " "));
 }
 
-Status Guests::install_stock_pods(Deadline deadline, const std::stop_token& stop) {
+Status Guests::install_stock_pods(Deadline deadline) {
   if (!topology_.k3s || !topology_.k3s->stock) return {};
   const std::string& server = topology_.k3s->server;
   const StockK3s& stock = *topology_.k3s->stock;
@@ -71,7 +71,7 @@ Status Guests::install_stock_pods(Deadline deadline, const std::stop_token& stop
       "until kubectl --namespace kube-system get deployment,daemonset -o "
       "'jsonpath={..image} {..name}' | grep coredns | grep svclb; do sleep 2; done";
   ERNSTFALL_TRY(const std::string images,
-                exec_ok(*remotes_.at(server), {"sh", "-c", wanted_images}, deadline, stop));
+                exec_ok(*remotes_.at(server), {"sh", "-c", wanted_images}, deadline, stop_));
   std::vector<Script> all;
   for (const LabNode& node : topology_.nodes)
     if (topology_.runs_k3s(node.name))
@@ -82,23 +82,23 @@ Status Guests::install_stock_pods(Deadline deadline, const std::stop_token& stop
                  fmt::format("cd /srv/cloud\ninstall -d -o www-data -g www-data config {}\n"
                              "[ ! -e status.php ] || mv status.php config/\nsync\n",
                              folder)});
-  ERNSTFALL_CHECK(scripts(all, deadline, stop));
+  ERNSTFALL_CHECK(scripts(all, deadline));
   return script(server, "pods",
                 shell_quote({"/usr/local/sbin/install-cloud", topology_.service_name,
                              topology_.drbd_primary, topology_.drbd_secondary, folder}) +
                     "\n" + place_pods("kube-system", "coredns", stock.coredns) +
                     place_pods("kube-system", "traefik", stock.traefik) +
                     place_pods("default", "cloud", {topology_.drbd_primary}),
-                deadline, stop);
+                deadline);
 }
 
-Status Guests::start_stock_pod(Deadline deadline, const std::stop_token& stop) {
+Status Guests::start_stock_pod(Deadline deadline) {
   if (!topology_.k3s || !topology_.k3s->stock || !topology_.demotes_for_snapshot()) return {};
   return script(topology_.k3s->server, "service",
                 "systemctl start k3s.service\n"
                 "[ \"$(kubectl get deployment cloud -o 'jsonpath={.spec.replicas}')\" = 1 ] || " +
                     place_pods("default", "cloud", {topology_.drbd_primary}),
-                deadline, stop);
+                deadline);
 }
 
 }  // namespace ernstfall

@@ -48,10 +48,32 @@ Result<fs::path> lab_folder(const std::string& lab) {
 
 Result<LabStore> LabStore::open(const std::string& lab) {
   ERNSTFALL_TRY(const fs::path folder, lab_folder(lab));
-  std::error_code ec;
-  if (!fs::exists(folder / "topology.yaml", ec))
+  if (!file_exists(folder / "topology.yaml"))
     return fail(Errc::usage, "there is no lab \"{}\"; first: {}", lab, lab_command("up", lab));
   return LabStore(lab, folder);
+}
+
+Result<Lab> Lab::open(const std::string& name) {
+  ERNSTFALL_TRY(const LabStore store, LabStore::open(name));
+  ERNSTFALL_TRY(const Topology topology, store.topology());
+  ERNSTFALL_TRY(const LabState state, store.state());
+  return Lab{store, topology, state};
+}
+
+Result<const LabNode*> Lab::node(const std::string& name) const {
+  if (const LabNode* found = topology.find(name)) return found;
+  return fail(Errc::usage, "lab {} has no node \"{}\"", store.name(), name);
+}
+
+Status keep_file(const fs::path& temporary, const fs::path& file) {
+  std::error_code ec;
+  fs::rename(temporary, file, ec);
+  return ec ? fail_at(Errc::io, file.string(), "cannot keep: {}", ec.message()) : Status();
+}
+
+Status run_briefly(const ProcessSpec& spec, const std::stop_token& stop) {
+  ERNSTFALL_CHECK(run_process_ok(spec, Deadline::after(std::chrono::minutes(1)), stop));
+  return {};
 }
 
 Result<LabStore> LabStore::create(const std::string& lab, const std::string& topology_text) {
@@ -64,8 +86,7 @@ Result<LabStore> LabStore::create(const std::string& lab, const std::string& top
 
 std::filesystem::path LabStore::topology_file() const {
   const std::filesystem::path original(read_file(file(kTopologyPath)).value_or(""));
-  std::error_code ec;
-  return std::filesystem::exists(original, ec) ? original : file("topology.yaml");
+  return file_exists(original) ? original : file("topology.yaml");
 }
 
 Result<Topology> LabStore::topology() const {
@@ -83,8 +104,7 @@ Status LabStore::remember(GivenPrograms given) const {
 }
 
 Result<LabState> LabStore::state() const {
-  std::error_code ec;
-  if (!fs::exists(file("state.json"), ec)) return LabState{};
+  if (!file_exists(file("state.json"))) return LabState{};
   ERNSTFALL_TRY(const std::string text, read_file(file("state.json"), 1U << 20U));
   try {
     const json j = json::parse(text);
@@ -137,8 +157,7 @@ std::optional<ProcessId> LabStore::process(const std::string& what) const {
 }
 
 bool LabStore::ended_by_itself(const std::string& what) const {
-  std::error_code ec;
-  return fs::exists(file(what + ".process"), ec) && !process(what);
+  return file_exists(file(what + ".process")) && !process(what);
 }
 
 Status LabStore::remember_process(const std::string& what, int pid) const {
@@ -156,12 +175,8 @@ std::vector<ProcessId> marked_processes(const fs::path& lab_folder) {
   std::vector<ProcessId> found;
   std::error_code ec;
   for (const auto& entry : fs::directory_iterator("/proc", ec)) {
-    int pid = 0;
-    const std::string name = entry.path().filename().string();
-    if (std::from_chars(name.data(), name.data() + name.size(), pid).ptr !=
-            name.data() + name.size() ||
-        pid == ::getpid())
-      continue;
+    const int pid = parse_number<int>(entry.path().filename().string()).value_or(0);
+    if (pid == 0 || pid == ::getpid()) continue;
     const auto environment = read_file(entry.path() / "environ", 1U << 20U);
     if (!environment) continue;
     // Variables are separated by NUL; a whole one must match, not the beginning of a longer path.
@@ -176,11 +191,8 @@ Status kill_process(const ProcessId& process, Deadline deadline) {
   if (!process.alive()) return {};
   if (::kill(process.pid, SIGKILL) != 0 && errno != ESRCH)
     return tl::unexpected(errno_error(fmt::format("pid {}", process.pid), "cannot kill"));
-  while (process.alive()) {
-    if (deadline.expired()) return fail(Errc::timeout, "pid {} does not die", process.pid);
-    sleep_until(deadline.at_most(std::chrono::milliseconds(2)), {});
-  }
-  return {};
+  if (poll_until(deadline, Millis(2), {}, [&] { return !process.alive(); })) return {};
+  return fail(Errc::timeout, "pid {} does not die", process.pid);
 }
 
 std::vector<std::string> list_labs() {

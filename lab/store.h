@@ -15,6 +15,7 @@
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/core/say.h"
 #include "harness/foundation/core/text.h"
+#include "harness/foundation/process/process.h"
 #include "lab/topology.h"
 
 namespace ernstfall {
@@ -91,6 +92,21 @@ class LabStore {
   std::string name_;
   std::filesystem::path folder_;
 };
+
+// A lab as its folder describes it.
+struct Lab {
+  static Result<Lab> open(const std::string& name);
+  Result<const LabNode*> node(const std::string& name) const;  // Errc::usage: it has no such node
+
+  LabStore store;
+  Topology topology;
+  LabState state;
+};
+
+// Renames a file that was written under another name, so that an interruption leaves no half one.
+Status keep_file(const std::filesystem::path& temporary, const std::filesystem::path& file);
+// Runs a tool of this machine that needs a minute at most.
+Status run_briefly(const ProcessSpec& spec, const std::stop_token& stop);
 
 // Allows one command at a time per operation ("up", "snapshot", "power-NODE"). Released when the
 // process ends.

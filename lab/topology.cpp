@@ -9,6 +9,7 @@
 #include <set>
 
 #include "harness/foundation/core/addresses.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/input/cluster/cluster_keys.h"
 #include "lab/hardening/hardening.h"
@@ -38,17 +39,12 @@ bool is_lab_name(const std::string& name) {
 }
 
 bool is_device_name(const std::string& name) {
-  return name.size() < 16 && !name.starts_with('-') &&
-         name.find_first_not_of(
-             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-             ".-_") == std::string::npos;
+  return name.size() < 16 && !name.starts_with('-') && is_alphanumeric(name, ".-_");
 }
 
 bool is_service_unit(const std::string& name) {
   return name.size() > 8 && name.ends_with(".service") && name.front() != '-' &&
-         name.find_first_not_of(
-             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-             "@:_.-") == std::string::npos;
+         is_alphanumeric(name, "@:_.-");
 }
 
 // A rough pattern for editors; check_address() does the real check.
@@ -210,8 +206,7 @@ class TopologyKeys {
                  const About& about) {
     keys.text(key, value, about);
     if (value.empty() || lab.find(value) != nullptr) return;
-    std::vector<std::string> names;
-    for (const LabNode& node : lab.nodes) names.push_back(node.name);
+    const Argv names = pluck(lab.nodes, &LabNode::name);
     keys.refuse(key,
                 fmt::format("there is no node \"{}\"{}", value, yaml::suggestion(value, names)));
   }

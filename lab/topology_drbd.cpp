@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
@@ -90,8 +91,7 @@ std::uint64_t Topology::volume_bytes_needed() const {
 }
 
 bool Topology::runs_drbd(std::string_view node) const {
-  const std::vector<std::string> members = drbd_members();
-  return std::find(members.begin(), members.end(), node) != members.end();
+  return contains(drbd_members(), node);
 }
 
 }  // namespace ernstfall

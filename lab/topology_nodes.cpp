@@ -7,14 +7,11 @@
 namespace ernstfall {
 
 const LabNode* Topology::find(std::string_view node) const {
-  for (const LabNode& candidate : nodes)
-    if (candidate.name == node) return &candidate;
-  return nullptr;
+  return find_by(nodes, &LabNode::name, node);
 }
 
 bool Topology::runs_k3s(std::string_view node) const {
-  return k3s && (node == k3s->server || k3s->agents.empty() ||
-                 std::find(k3s->agents.begin(), k3s->agents.end(), node) != k3s->agents.end());
+  return k3s && (node == k3s->server || k3s->agents.empty() || contains(k3s->agents, node));
 }
 
 const LabSite* Topology::site_of(std::string_view node) const {

@@ -5,7 +5,7 @@
 #include <stop_token>
 #include <vector>
 
-#include "lab/life/files.h"
+#include "lab/seed.h"
 #include "lab/store.h"
 
 namespace ernstfall {
@@ -16,6 +16,6 @@ Status ensure_hoster(const LabStore& store, const Topology& topology, const std:
 Status save_route(const LabStore& store, const Topology& topology, const std::stop_token& stop);
 Status restore_route(const LabStore& store, const Topology& topology, const std::stop_token& stop);
 // What every node gets: the API's token, and its way to the address.
-Result<std::vector<LifeFile>> hoster_files(const LabStore& store, const Topology& topology);
+Status add_hoster_files(Seed& seed, const LabStore& store, const Topology& topology);
 
 }  // namespace ernstfall

@@ -7,103 +7,95 @@
 namespace ernstfall {
 namespace {
 
-class LifeFiles {
- public:
-  LifeFiles(const LabStore& store, const Topology& topology) : store_(store), topology_(topology) {}
+constexpr const char* kUnitsFolder = "etc/systemd/system/";
 
-  Result<std::vector<LifeFile>> of(const std::string& node) {
-    if (topology_.in_pair(node)) {
-      ERNSTFALL_CHECK(add_older_files());
-      ERNSTFALL_CHECK(add_activity_log());
-      ERNSTFALL_CHECK(add_resources());
-    }
-    for (const std::string& job : neighbour_jobs(topology_, node)) ERNSTFALL_CHECK(add_job(job));
-    if (contains(topology_.neighbours.backup, node)) ERNSTFALL_CHECK(unit("mnt-backup.mount"));
-    if (contains(topology_.neighbours.users, node)) ERNSTFALL_CHECK(add_user());
-    if (topology_.neighbours.pods && topology_.k3s && node == topology_.k3s->server)
-      ERNSTFALL_CHECK(copy("pods.yaml", "var/lib/rancher/k3s/server/manifests/neighbours.yaml"));
-    return files_;
-  }
+std::string shipped_life_file(Seed& seed, const std::string& name) {
+  return seed.read(data_folder() / "lab/life" / name);
+}
 
- private:
-  Status copy(const std::string& from, const std::string& to, unsigned mode = 0644) {
-    ERNSTFALL_TRY(const std::string content, read_file(data_folder() / "lab/life" / from));
-    files_.push_back({to, content, mode});
-    return {};
-  }
-  Status unit(const std::string& name) { return copy("units/" + name, kUnits + name); }
-  Status program(const std::string& name) {
-    return copy("programs/" + name, "usr/local/sbin/" + name, 0755);
-  }
-  void drop_in(const std::string& name, const std::string& text) {
-    files_.push_back({kUnits + name + ".d/life.conf", text});
-  }
+void add_unit(Seed& seed, const std::string& name) {
+  seed.add(kUnitsFolder + name, shipped_life_file(seed, "units/" + name));
+}
 
-  Status add_older_files() {
-    if (topology_.volume.files == 0) return {};
-    files_.push_back({"etc/lab/older-files",
-                      fmt::format("{} {} /srv/cloud/files/{}/older\n", topology_.volume.files,
-                                  topology_.volume.file_bytes, topology_.service_user)});
-    return program("older-files");
-  }
-  Status add_activity_log() {
-    if (!topology_.volume.full_activity_log) return {};
-    drop_in("srv-cloud.mount", "[Unit]\nWants=fill-activity-log.service\n");
-    drop_in("fill-activity-log.service",
-            fmt::format("[Service]\nEnvironment=EXTENTS={}\n", topology_.extents_to_touch()));
-    ERNSTFALL_CHECK(unit("fill-activity-log.service"));
-    return program("fill-activity-log");
-  }
-  Status add_resources() {
-    if (topology_.drbd_others.empty()) return {};
-    std::string volumes = fmt::format("data {}", topology_.drbd_bytes / 4096 * 8);
-    int minor = 0;
-    for (const LabResource& other : topology_.drbd_others) {
-      volumes += fmt::format(" {} {}", other.name, other.bytes / 4096 * 8);
-      files_.push_back(
-          {"etc/drbd.d/" + other.name + ".res", drbd_configuration(topology_, ++minor)});
-    }
-    files_.push_back({"etc/lab/volumes", volumes + "\n"});
-    // The image's unit promotes every resource.
-    drop_in("cloud-primary.service",
-            fmt::format("[Service]\nExecStart=\nExecStart=/usr/sbin/drbdadm primary {0}\n"
-                        "ExecStop=\nExecStop=/usr/sbin/drbdadm secondary {0}\n",
-                        topology_.drbd_resource));
-    ERNSTFALL_CHECK(unit("database@.service"));
-    return program("database");
-  }
-  Status add_job(const std::string& job) {
-    const auto every_s = topology_.neighbours.every / std::chrono::seconds(1);
-    files_.push_back(
-        {kUnits + job + ".timer", fmt::format("[Timer]\nOnActiveSec={0}\nOnUnitActiveSec={0}\n"
-                                              "RandomizedDelaySec={1}\nAccuracySec=1\n",
-                                              every_s, every_s / 4)});
-    if (job == "backup")
-      drop_in("backup.service", fmt::format("[Service]\nEnvironment=TAKES_S={}\n", every_s / 2));
-    return unit(job + ".service");
-  }
-  Status add_user() {
-    ERNSTFALL_TRY(const std::string password, read_file(store_.file("password")));
-    files_.push_back({"etc/lab/user.curl",
-                      fmt::format("user = \"{}:{}\"\n", topology_.service_user, trim(password)),
-                      0600});
-    drop_in("user-uploads.service",
-            fmt::format("[Service]\nEnvironment=FOLDER={}remote.php/dav/files/{}\n",
-                        topology_.service_url(topology_.service_name), topology_.service_user));
-    return program("user-uploads");
-  }
+void add_program(Seed& seed, const std::string& name) {
+  seed.add("usr/local/sbin/" + name, shipped_life_file(seed, "programs/" + name), 0755);
+}
 
-  static constexpr const char* kUnits = "etc/systemd/system/";
-  const LabStore& store_;
-  const Topology& topology_;
-  std::vector<LifeFile> files_;
-};
+void add_drop_in(Seed& seed, const std::string& unit, const std::string& text) {
+  seed.add(kUnitsFolder + unit + ".d/life.conf", text);
+}
+
+void add_volume_content(Seed& seed, const Topology& topology) {
+  if (topology.volume.files > 0) {
+    seed.add("etc/lab/older-files",
+             fmt::format("{} {} /srv/cloud/files/{}/older\n", topology.volume.files,
+                         topology.volume.file_bytes, topology.service_user));
+    add_program(seed, "older-files");
+  }
+  if (!topology.volume.full_activity_log) return;
+  add_drop_in(seed, "srv-cloud.mount", "[Unit]\nWants=fill-activity-log.service\n");
+  add_drop_in(seed, "fill-activity-log.service",
+              fmt::format("[Service]\nEnvironment=EXTENTS={}\n", topology.extents_to_touch()));
+  add_unit(seed, "fill-activity-log.service");
+  add_program(seed, "fill-activity-log");
+}
+
+void add_other_resources(Seed& seed, const Topology& topology) {
+  if (topology.drbd_others.empty()) return;
+  std::string volumes = fmt::format("data {}", topology.drbd_bytes / 4096 * 8);
+  int minor = 0;
+  for (const LabResource& other : topology.drbd_others) {
+    volumes += fmt::format(" {} {}", other.name, other.bytes / 4096 * 8);
+    seed.add("etc/drbd.d/" + other.name + ".res", drbd_configuration(topology, ++minor));
+  }
+  seed.add("etc/lab/volumes", volumes + "\n");
+  // The image's unit promotes every resource.
+  add_drop_in(seed, "cloud-primary.service",
+              fmt::format("[Service]\nExecStart=\nExecStart=/usr/sbin/drbdadm primary {0}\n"
+                          "ExecStop=\nExecStop=/usr/sbin/drbdadm secondary {0}\n",
+                          topology.drbd_resource));
+  add_unit(seed, "database@.service");
+  add_program(seed, "database");
+}
+
+void add_job(Seed& seed, const std::string& job, Nanos every) {
+  const auto every_s = every / std::chrono::seconds(1);
+  seed.add(kUnitsFolder + job + ".timer",
+           fmt::format("[Timer]\nOnActiveSec={0}\nOnUnitActiveSec={0}\n"
+                       "RandomizedDelaySec={1}\nAccuracySec=1\n",
+                       every_s, every_s / 4));
+  if (job == "backup")
+    add_drop_in(seed, "backup.service",
+                fmt::format("[Service]\nEnvironment=TAKES_S={}\n", every_s / 2));
+  add_unit(seed, job + ".service");
+}
+
+void add_user(Seed& seed, const LabStore& store, const Topology& topology) {
+  const std::string password = seed.read(store.file("password"));
+  seed.add("etc/lab/user.curl",
+           fmt::format("user = \"{}:{}\"\n", topology.service_user, trim(password)), 0600);
+  add_drop_in(seed, "user-uploads.service",
+              fmt::format("[Service]\nEnvironment=FOLDER={}remote.php/dav/files/{}\n",
+                          topology.service_url(topology.service_name), topology.service_user));
+  add_program(seed, "user-uploads");
+}
 
 }  // namespace
 
-Result<std::vector<LifeFile>> life_files(const LabStore& store, const Topology& topology,
-                                         const std::string& node) {
-  return LifeFiles(store, topology).of(node);
+void add_life_files(Seed& seed, const LabStore& store, const Topology& topology,
+                    const std::string& node) {
+  if (topology.in_pair(node)) {
+    add_volume_content(seed, topology);
+    add_other_resources(seed, topology);
+  }
+  const LabNeighbours& neighbours = topology.neighbours;
+  for (const std::string& job : neighbour_jobs(topology, node))
+    add_job(seed, job, neighbours.every);
+  if (contains(neighbours.backup, node)) add_unit(seed, "mnt-backup.mount");
+  if (contains(neighbours.users, node)) add_user(seed, store, topology);
+  if (neighbours.pods && topology.k3s && node == topology.k3s->server)
+    seed.add("var/lib/rancher/k3s/server/manifests/neighbours.yaml",
+             shipped_life_file(seed, "pods.yaml"));
 }
 
 std::string fill_activity_log() {

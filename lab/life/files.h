@@ -5,17 +5,13 @@
 #include <string>
 #include <vector>
 
+#include "lab/seed.h"
 #include "lab/store.h"
 
 namespace ernstfall {
 
-struct LifeFile {
-  std::string path;  // below the node's root
-  std::string content;
-  unsigned mode = 0644;
-};
-Result<std::vector<LifeFile>> life_files(const LabStore& store, const Topology& topology,
-                                         const std::string& node);
+void add_life_files(Seed& seed, const LabStore& store, const Topology& topology,
+                    const std::string& node);
 
 // Scripts that do nothing on a node without the volume.
 std::string fill_activity_log();

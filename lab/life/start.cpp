@@ -4,7 +4,7 @@
 
 namespace ernstfall {
 
-Status Guests::make_life(Deadline deadline, const std::stop_token& stop) {
+Status Guests::make_life(Deadline deadline) {
   std::vector<Script> all;
   for (const LabResource& other : topology_.drbd_others)
     all.push_back({other.primary, other.name,
@@ -22,19 +22,18 @@ Status Guests::make_life(Deadline deadline, const std::stop_token& stop) {
                    "systemctl start systemd-logind.service systemd-user-sessions.service\n"
                    "sed -i 's/^UsePAM no/UsePAM yes/' /etc/ssh/sshd_config.d/lab.conf\n"
                    "systemctl reload ssh.service\n"});
-  return scripts(all, deadline, stop);
+  return scripts(all, deadline);
 }
 
-Status Guests::order_databases(const std::string& order, Deadline deadline,
-                               const std::stop_token& stop) {
+Status Guests::order_databases(const std::string& order, Deadline deadline) {
   std::vector<Script> all;
   for (const LabResource& other : topology_.drbd_others)
     all.push_back(
         {other.primary, other.name, fmt::format("systemctl {} database@{}\n", order, other.name)});
-  return scripts(all, deadline, stop);
+  return scripts(all, deadline);
 }
 
-Status Guests::check_life(Deadline deadline, const std::stop_token& stop) {
+Status Guests::check_life(Deadline deadline) {
   std::vector<Script> all;
   for (const LabResource& other : topology_.drbd_others)
     all.push_back({other.primary, "health of " + other.name,
@@ -45,7 +44,7 @@ Status Guests::check_life(Deadline deadline, const std::stop_token& stop) {
   if (topology_.volume.full_activity_log)
     for (const std::string& node : {topology_.drbd_primary, topology_.drbd_secondary})
       all.push_back({node, "activity log", fill_activity_log()});
-  return scripts(all, deadline, stop);
+  return scripts(all, deadline);
 }
 
 }  // namespace ernstfall

@@ -66,14 +66,12 @@ Status start_line(const LabStore& store, const LabSite& site, const std::stop_to
   const ProcessId started{pid, process_start_ticks(pid).value_or(0)};
   const Deadline deadline = Deadline::after(std::chrono::seconds(30));
   // It records itself once it is ready.
-  while (!store.process(process)) {
-    if (!started.alive() || deadline.expired())
-      return fail(Errc::unsupported, "the link to site {} does not start: {}", site.name,
-                  trim(read_file(log).value_or("")));
-    if (!sleep_until(deadline.at_most(std::chrono::milliseconds(10)), stop))
-      return fail(Errc::cancelled, "stopped");
-  }
-  return {};
+  poll_until(deadline, Millis(10), stop,
+             [&] { return store.process(process) || !started.alive(); });
+  if (store.process(process)) return {};
+  if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
+  return fail(Errc::unsupported, "the link to site {} does not start: {}", site.name,
+              trim(read_file(log).value_or("")));
 }
 
 }  // namespace

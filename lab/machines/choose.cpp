@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
 #include "lab/drbd_modules.h"
 #include "lab/machines/libvirt.h"
@@ -44,17 +45,11 @@ class Candidates {
       say_("kernel modules for address translation; the first time takes a few minutes");
       return run_lab_script({"kernels/with-nat", *kernel}, say_, stop_);
     }
-    if (kind == MachineKind::libvirt) return kernel_for_virtual_machines();
     if (kind == MachineKind::kvm) {
       ERNSTFALL_TRY(const std::string answer, run_lab_script({"kernels/kvm-works"}, say_, stop_));
       if (answer != "yes") return fail(Errc::unsupported, "{}", answer);
     }
-    return kernel_for_virtual_machines();
-  }
-
-  // Empty if the image includes the kernel.
-  Result<std::string> kernel_for_virtual_machines() {
-    if (brings_kernel(topology_)) return std::string();
+    if (own_kernel) return std::string();  // it is in the image
     return run_lab_script({"kernels/ensure-kernel", "vm"}, say_, stop_);
   }
 
@@ -97,10 +92,7 @@ std::string_view kind_words(const MachineChoice& choice) {
 
 std::string describe_machines(const LabState& state) {
   std::vector<std::string> words;
-  for (const auto& [node, choice] : state.machines) {
-    const std::string_view kind = kind_words(choice);
-    if (std::find(words.begin(), words.end(), kind) == words.end()) words.emplace_back(kind);
-  }
+  for (const auto& [node, choice] : state.machines) add_once(words, kind_words(choice));
   return join(words, ", ") + (state.why.empty() ? "" : " (" + state.why + ")");
 }
 

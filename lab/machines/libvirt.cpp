@@ -26,7 +26,7 @@ constexpr Nanos kCopyMax = minutes(10);  // saving memory, or uploading an image
 class LibvirtLab {
  public:
   LibvirtLab(const LabStore& store, const Topology& topology)
-      : store_(store), host_(*topology.libvirt), topology_(topology), virsh_(host_.uri) {}
+      : store_(store), host_(*topology.libvirt), virsh_(host_.uri) {}
 
   const LibvirtHost& host() const { return host_; }
   std::string name() const { return "ernstfall-" + store_.name(); }
@@ -58,7 +58,7 @@ class LibvirtLab {
     return false;
   }
   // Goes through a file in the lab's folder, because virsh reads no definition from stdin.
-  Status define(const char* command, const std::string& file, const std::string& xml,
+  Status define(const std::string& command, const std::string& file, const std::string& xml,
                 const std::stop_token& stop) const {
     ERNSTFALL_CHECK(write_file_atomic(store_.file(file), xml, 0600));
     ERNSTFALL_CHECK(run({command, "--file", store_.file(file).string()}, stop));
@@ -105,28 +105,19 @@ class LibvirtLab {
     return {};
   }
 
-  Status ensure_pool(const std::stop_token& stop) const {
-    ERNSTFALL_TRY(const bool there, lists({"pool-list", "--all", "--uuid"}, pool(), stop));
-    if (!there) {
-      ERNSTFALL_CHECK(
-          define("pool-define", "libvirt-pool.xml", pool_xml(name(), pool(), folder()), stop));
-      ERNSTFALL_CHECK(run({"pool-build", "--pool", pool()}, stop));
-    }
-    ERNSTFALL_TRY(const bool active, lists({"pool-list", "--uuid"}, pool(), stop));
-    if (!active) ERNSTFALL_CHECK(run({"pool-start", "--pool", pool()}, stop));
+  // `kind` is "pool" or "net", as in virsh's commands.
+  Status ensure_active(const std::string& kind, const std::string& id, const std::string& xml,
+                       const std::stop_token& stop) const {
+    ERNSTFALL_TRY(const bool there, lists({kind + "-list", "--all", "--uuid"}, id, stop));
+    if (!there) ERNSTFALL_CHECK(define(kind + "-define", "libvirt-" + kind + ".xml", xml, stop));
+    if (!there && kind == "pool") ERNSTFALL_CHECK(run({"pool-build", id}, stop));
+    ERNSTFALL_TRY(const bool active, lists({kind + "-list", "--uuid"}, id, stop));
+    if (!active) ERNSTFALL_CHECK(run({kind + "-start", id}, stop));
     return {};
   }
 
-  Status ensure_network(const std::stop_token& stop) const {
-    if (!host_.bridge.empty()) return {};
-    ERNSTFALL_TRY(const bool there, lists({"net-list", "--all", "--uuid"}, network(), stop));
-    if (!there) {
-      ERNSTFALL_CHECK(define("net-define", "libvirt-network.xml",
-                             network_xml(name(), network(), topology_), stop));
-    }
-    ERNSTFALL_TRY(const bool active, lists({"net-list", "--uuid"}, network(), stop));
-    if (!active) ERNSTFALL_CHECK(run({"net-start", "--network", network()}, stop));
-    return {};
+  Status ensure_pool(const std::stop_token& stop) const {
+    return ensure_active("pool", pool(), pool_xml(name(), pool(), folder()), stop);
   }
 
   Status remove_pool(const std::stop_token& stop) const {
@@ -146,9 +137,8 @@ class LibvirtLab {
   }
 
  private:
-  LabStore store_;
-  LibvirtHost host_;
-  Topology topology_;
+  const LabStore& store_;
+  const LibvirtHost& host_;
   Virsh virsh_;
 };
 
@@ -158,26 +148,17 @@ constexpr const char* kModules = "modules.img";
 
 class LibvirtMachine final : public Machine {
  public:
-  LibvirtMachine(const LabStore& store, const Topology& topology, const LabNode& node,
-                 const LabState& state)
-      : store_(store),
-        topology_(topology),
-        node_(node),
-        image_(state.image),
-        lab_(store, topology) {
-    if (const auto found = state.machines.find(node.name); found != state.machines.end())
-      choice_ = found->second;
-  }
+  using Machine::Machine;
 
   Status make_disks(bool all_new, const std::stop_token& stop) override {
     std::error_code ec;
     const auto root_bytes = fs::file_size(fs::path(image_) / kRootImage, ec);
     if (ec) return fail_at(Errc::io, image_, "has no {}: {}", kRootImage, ec.message());
     if (all_new) ERNSTFALL_CHECK(lab_.undefine(node_.name, stop));
-    ERNSTFALL_CHECK(lab_.upload(store_.node_file(node_.name, "initrd"), file("initrd"), stop));
-    ERNSTFALL_CHECK(make_disk(file("root.qcow2"), root_bytes, kRootImage, all_new, stop));
+    ERNSTFALL_CHECK(lab_.upload(file("initrd"), volume("initrd"), stop));
+    ERNSTFALL_CHECK(make_disk(volume("root.qcow2"), root_bytes, kRootImage, all_new, stop));
     if (!has_data()) return {};
-    return make_disk(file("data.qcow2"), topology_.data_disk_bytes(), {}, all_new, stop);
+    return make_disk(volume("data.qcow2"), topology_.data_disk_bytes(), {}, all_new, stop);
   }
 
   Status start(const std::stop_token& stop) override {
@@ -207,7 +188,6 @@ class LibvirtMachine final : public Machine {
   Status freeze(Deadline, const std::stop_token& stop) override { return order("suspend", stop); }
   Status go_on(Deadline, const std::stop_token& stop) override { return order("resume", stop); }
 
-  bool saves_memory() const override { return true; }
   Status save(Deadline, const std::stop_token& stop) override {
     ERNSTFALL_TRY(const bool there, lab_.lists({"snapshot-list", "--domain", domain(), "--name"},
                                                kSnapshotName, stop));
@@ -229,8 +209,8 @@ class LibvirtMachine final : public Machine {
 
   Result<std::string> console(const std::stop_token& stop) const override {
     ERNSTFALL_CHECK(lab_.run({"pool-refresh", "--pool", lab_.pool()}, stop));
-    const fs::path copy = store_.node_file(node_.name, "console.log");
-    ERNSTFALL_CHECK(lab_.run({"vol-download", "--pool", lab_.pool(), "--vol", file("console.log"),
+    const fs::path copy = file("console.log");
+    ERNSTFALL_CHECK(lab_.run({"vol-download", "--pool", lab_.pool(), "--vol", volume("console.log"),
                               "--file", copy.string()},
                              stop, kCopyMax));
     return read_file(copy);
@@ -238,8 +218,7 @@ class LibvirtMachine final : public Machine {
 
  private:
   std::string domain() const { return lab_.domain(node_.name); }
-  std::string file(const std::string& what) const { return node_.name + "." + what; }
-  bool has_data() const { return topology_.in_pair(node_.name); }
+  std::string volume(const std::string& what) const { return node_.name + "." + what; }
 
   Status order(const char* command, const std::stop_token& stop) const {
     ERNSTFALL_CHECK(lab_.run({command, "--domain", domain()}, stop));
@@ -252,33 +231,27 @@ class LibvirtMachine final : public Machine {
   }
 
   LibvirtDomain definition() const {
-    std::error_code ec;
-    const bool has_modules = fs::exists(fs::path(choice_.kernel) / kModules, ec);
     LibvirtDomain it;
     it.name = libvirt_domain_name(store_.name(), node_.name);
     it.uuid = domain();
     it.memory_bytes = node_.memory_bytes;
     it.emulated = choice_.emulated;
-    it.command_line = kernel_command_line({choice_.emulated, has_modules, lab_.host().is_local()});
+    it.command_line =
+        kernel_command_line({choice_.emulated, has_modules(), lab_.host().is_local()});
     it.folder = lab_.folder();
     it.kernel = kKernel;
-    it.initrd = file("initrd");
-    it.root = file("root.qcow2");
-    if (has_modules) it.modules = kModules;
-    if (has_data()) it.data = file("data.qcow2");
-    it.console = file("console.log");
+    it.initrd = volume("initrd");
+    it.root = volume("root.qcow2");
+    if (has_modules()) it.modules = kModules;
+    if (has_data()) it.data = volume("data.qcow2");
+    it.console = volume("console.log");
     it.bridge = lab_.host().bridge;
     it.network = lab_.name();
-    it.mac = mac_address(topology_, node_);
+    it.mac = mac_address();
     return it;
   }
 
-  LabStore store_;
-  Topology topology_;
-  LabNode node_;
-  std::string image_;
-  LibvirtLab lab_;
-  MachineChoice choice_;
+  const LibvirtLab lab_{store_, topology_};
 };
 
 }  // namespace
@@ -287,32 +260,30 @@ std::string libvirt_domain_name(const std::string& lab, const std::string& node)
   return fmt::format("ernstfall-{}-{}", lab, node);
 }
 
-Status ensure_libvirt_network(const LabStore& store, const Topology& topology,
-                              const std::stop_token& stop) {
-  return LibvirtLab(store, topology).ensure_network(stop);
+Status ensure_libvirt_network(const Lab& lab, const std::stop_token& stop) {
+  const LibvirtLab there(lab.store, lab.topology);
+  if (!there.host().bridge.empty()) return {};
+  return there.ensure_active("net", there.network(),
+                             network_xml(there.name(), there.network(), lab.topology), stop);
 }
 
-Status ensure_libvirt_files(const LabStore& store, const Topology& topology, const LabState& state,
-                            bool all_new, const std::stop_token& stop) {
-  const LibvirtLab lab(store, topology);
-  ERNSTFALL_CHECK(lab.ensure_pool(stop));
+Status ensure_libvirt_files(const Lab& lab, bool all_new, const std::stop_token& stop) {
+  const LibvirtLab there(lab.store, lab.topology);
+  ERNSTFALL_CHECK(there.ensure_pool(stop));
   if (!all_new) return {};
-  ERNSTFALL_CHECK(lab.upload(fs::path(state.image) / kRootImage, kRootImage, stop));
-  const fs::path kernel = state.machines.begin()->second.kernel;
-  std::error_code ec;
+  ERNSTFALL_CHECK(there.upload(fs::path(lab.state.image) / kRootImage, kRootImage, stop));
+  const fs::path kernel = lab.state.machines.begin()->second.kernel;
   for (const char* file : {kKernel, kModules})
-    if (fs::exists(kernel / file, ec)) ERNSTFALL_CHECK(lab.upload(kernel / file, file, stop));
+    if (file_exists(kernel / file)) ERNSTFALL_CHECK(there.upload(kernel / file, file, stop));
   return {};
 }
 
 Status end_libvirt_lab(const LabStore& store, const Topology& topology, bool purge) {
   const LibvirtLab lab(store, topology);
-  const LabState none;
-  for (const LabNode& node : topology.nodes) {
-    ERNSTFALL_CHECK(
-        LibvirtMachine(store, topology, node, none).cut_power(Deadline::after(kAnswerMax)));
-    if (!purge) continue;
-    ERNSTFALL_CHECK(lab.undefine(node.name, {}));
+  const Lab stateless{store, topology, {}};  // its state may be damaged
+  for (const LabNode& node : stateless.topology.nodes) {
+    ERNSTFALL_CHECK(LibvirtMachine(stateless, node).cut_power(Deadline::after(kAnswerMax)));
+    if (purge) ERNSTFALL_CHECK(lab.undefine(node.name, {}));
   }
   ERNSTFALL_TRY(const bool active, lab.lists({"net-list", "--uuid"}, lab.network(), {}));
   if (active) ERNSTFALL_CHECK(lab.run({"net-destroy", "--network", lab.network()}, {}));
@@ -330,9 +301,8 @@ Result<std::string> libvirt_lacks_kvm(const LibvirtHost& host, const std::stop_t
   return "its host has no KVM";
 }
 
-std::unique_ptr<Machine> make_libvirt_machine(const LabStore& store, const Topology& topology,
-                                              const LabNode& node, const LabState& state) {
-  return std::make_unique<LibvirtMachine>(store, topology, node, state);
+std::unique_ptr<Machine> make_libvirt_machine(const Lab& lab, const LabNode& node) {
+  return std::make_unique<LibvirtMachine>(lab, node);
 }
 
 }  // namespace ernstfall

@@ -12,11 +12,9 @@
 namespace ernstfall {
 
 // This machine joins it at the topology's gateway address.
-Status ensure_libvirt_network(const LabStore& store, const Topology& topology,
-                              const std::stop_token& stop);
+Status ensure_libvirt_network(const Lab& lab, const std::stop_token& stop);
 // Creates the storage pool; with `all_new`, also uploads the shared image and kernel.
-Status ensure_libvirt_files(const LabStore& store, const Topology& topology, const LabState& state,
-                            bool all_new, const std::stop_token& stop);
+Status ensure_libvirt_files(const Lab& lab, bool all_new, const std::stop_token& stop);
 // Powers off the machines and stops the network. `purge` also deletes everything.
 Status end_libvirt_lab(const LabStore& store, const Topology& topology, bool purge);
 

@@ -3,20 +3,17 @@
 
 namespace ernstfall {
 
-std::unique_ptr<Machine> make_machine(const LabStore& store, const Topology& topology,
-                                      const LabNode& node, const LabState& state) {
-  if (topology.libvirt) return make_libvirt_machine(store, topology, node, state);
-  const auto found = state.machines.find(node.name);
-  const MachineKind kind =
-      found == state.machines.end() ? MachineKind::automatic : found->second.kind;
-  if (kind == MachineKind::uml) return make_user_mode_machine(store, topology, node, state);
-  return make_qemu_machine(store, topology, node, state);
+Machine::Machine(const Lab& lab, const LabNode& node)
+    : store_(lab.store), topology_(lab.topology), node_(node), image_(lab.state.image) {
+  if (lab.state.machines.contains(node.name)) choice_ = lab.state.machines.at(node.name);
 }
 
-std::string mac_address(const Topology& topology, const LabNode& node) {
-  for (std::size_t i = 0; i < topology.nodes.size(); ++i)
-    if (topology.nodes[i].name == node.name) return fmt::format("52:54:00:ef:00:{:02x}", i + 1);
-  return "52:54:00:ef:00:ff";
+std::unique_ptr<Machine> make_machine(const Lab& lab, const LabNode& node) {
+  if (lab.topology.libvirt) return make_libvirt_machine(lab, node);
+  const auto chosen = lab.state.machines.find(node.name);
+  const bool is_user_mode =
+      chosen != lab.state.machines.end() && chosen->second.kind == MachineKind::uml;
+  return is_user_mode ? make_user_mode_machine(lab, node) : make_qemu_machine(lab, node);
 }
 
 }  // namespace ernstfall

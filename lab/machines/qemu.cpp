@@ -40,29 +40,18 @@ Status make_disk(const fs::path& file, const Argv& backing, const std::string& s
   spec.argv.insert(spec.argv.end(), backing.begin(), backing.end());
   spec.argv.push_back(temporary);
   if (!size.empty()) spec.argv.push_back(size);
-  ERNSTFALL_CHECK(run_process_ok(spec, Deadline::after(std::chrono::seconds(60)), stop));
-  std::error_code ec;
-  fs::rename(temporary, file, ec);
-  if (ec) return fail_at(Errc::io, file.string(), "cannot keep the disk: {}", ec.message());
-  return {};
+  ERNSTFALL_CHECK(run_briefly(spec, stop));
+  return keep_file(temporary, file);
 }
 
 class QemuMachine final : public Machine {
  public:
-  QemuMachine(const LabStore& store, const Topology& topology, const LabNode& node,
-              const LabState& state)
-      : store_(store), topology_(topology), node_(node), image_(state.image) {
-    if (const auto found = state.machines.find(node.name); found != state.machines.end()) {
-      kvm_ = found->second.kind == MachineKind::kvm;
-      kernel_ = found->second.kernel;
-    }
-  }
+  using Machine::Machine;
 
   Status make_disks(bool all_new, const std::stop_token& stop) override {
-    std::error_code ec;
-    if (all_new || !fs::exists(file(kRoot), ec))
+    if (all_new || !file_exists(file(kRoot)))
       ERNSTFALL_CHECK(make_disk(file(kRoot), {"-b", image_ + "/root.img", "-F", "raw"}, "", stop));
-    if (has_data() && (all_new || !fs::exists(file(kData), ec)))
+    if (has_data() && (all_new || !file_exists(file(kData))))
       ERNSTFALL_CHECK(
           make_disk(file(kData), {}, std::to_string(topology_.data_disk_bytes()), stop));
     return {};
@@ -82,12 +71,6 @@ class QemuMachine final : public Machine {
     return {};
   }
 
-  Result<bool> is_on(const std::stop_token&) const override { return process().has_value(); }
-
-  Result<std::string> console(const std::stop_token&) const override {
-    return read_file(file("console.log"));
-  }
-
   Status freeze(Deadline deadline, const std::stop_token& stop) override {
     return order("stop", deadline, stop);
   }
@@ -95,7 +78,6 @@ class QemuMachine final : public Machine {
     return order("cont", deadline, stop);
   }
 
-  bool saves_memory() const override { return true; }
   Status save(Deadline deadline, const std::stop_token& stop) override {
     ERNSTFALL_TRY(Qmp qmp, monitor(deadline, stop));
     return qmp.human(fmt::format("savevm {}", kSnapshotTag), deadline, stop);
@@ -108,11 +90,6 @@ class QemuMachine final : public Machine {
   static constexpr const char* kRoot = "root.qcow2";
   static constexpr const char* kData = "data.qcow2";
 
-  fs::path file(const std::string& what) const { return store_.node_file(node_.name, what); }
-  std::string process_name() const { return machine_process(node_.name); }
-  std::optional<ProcessId> process() const { return store_.process(process_name()); }
-  bool has_data() const { return topology_.in_pair(node_.name); }
-
   Status order(const std::string& command, Deadline deadline, const std::stop_token& stop) {
     ERNSTFALL_TRY(Qmp qmp, monitor(deadline, stop));
     ERNSTFALL_CHECK(qmp.execute(command, nlohmann::json::object(), deadline, stop));
@@ -123,13 +100,7 @@ class QemuMachine final : public Machine {
     std::error_code ec;
     fs::remove(file("qmp"), ec);
     fs::remove(file("qemu.log"), ec);
-    ProcessSpec spec;
-    ERNSTFALL_TRY(spec.argv, enter_prefix(store_));
-    const Argv qemu = arguments(from_saved);
-    spec.argv.insert(spec.argv.end(), qemu.begin(), qemu.end());
-    spec.extra_env = {{kLabMark, store_.folder().string()}};
-    ERNSTFALL_TRY(const int pid, spawn_detached(spec, file("qemu.log").string()));
-    return store_.remember_process(process_name(), pid);
+    return start_in_lab(store_, process_name(), arguments(from_saved), file("qemu.log"));
   }
 
   // Waits for the monitor. If qemu has exited, the error quotes its output.
@@ -144,16 +115,13 @@ class QemuMachine final : public Machine {
 
   Argv arguments(bool from_saved) const {
     const std::string name = node_.name;
-    // A kernel from the image has its modules in the image.
-    const fs::path modules = fs::path(kernel_) / "modules.img";
-    std::error_code ec;
-    const bool has_modules = fs::exists(modules, ec);
+    const bool kvm = choice_.kind == MachineKind::kvm;
     Argv argv{"qemu-system-x86_64", "-name", fmt::format("ernstfall-{}-{}", store_.name(), name),
-              "-machine", "pc", "-accel", kvm_ ? "kvm" : "tcg,thread=multi", "-cpu",
-              kvm_ ? "host" : emulated_cpu(), "-smp", "1", "-m",
+              "-machine", "pc", "-accel", kvm ? "kvm" : "tcg,thread=multi", "-cpu",
+              kvm ? "host" : emulated_cpu(), "-smp", "1", "-m",
               fmt::format("{}M", node_.memory_bytes >> 20U), "-nodefaults", "-no-user-config",
-              "-display", "none", "-kernel", kernel_ + "/vmlinuz", "-initrd",
-              file("initrd").string(), "-append", kernel_command_line({!kvm_, has_modules, true}),
+              "-display", "none", "-kernel", choice_.kernel + "/vmlinuz", "-initrd",
+              file("initrd").string(), "-append", kernel_command_line({!kvm, has_modules(), true}),
               "-serial", "file:" + file("console.log").string(), "-qmp",
               "unix:" + file("qmp").string() + ",server=on,wait=off", "-drive",
               // The shared image is never written, but qemu mistakes user-mode kernels' locks for a
@@ -162,11 +130,12 @@ class QemuMachine final : public Machine {
                           "backing.file.driver=file,backing.file.filename={}/root.img,"
                           "backing.file.locking=off",
                           file(kRoot).string(), image_)};
-    if (has_modules)
+    if (has_modules())
       argv.insert(
           argv.end(),
-          {"-drive", fmt::format("file={},if=virtio,format=raw,readonly=on,file.locking=off",
-                                 modules.string())});
+          {"-drive",
+           fmt::format("file={}/modules.img,if=virtio,format=raw,readonly=on,file.locking=off",
+                       choice_.kernel)});
     if (has_data())
       argv.insert(argv.end(),
                   {"-drive", fmt::format("file={},if=virtio,format=qcow2,cache={}",
@@ -175,26 +144,17 @@ class QemuMachine final : public Machine {
         argv.end(),
         {"-netdev",
          fmt::format("tap,id=net0,ifname={},script=no,downscript=no", tap_name(topology_, name)),
-         "-device",
-         fmt::format("virtio-net-pci,netdev=net0,romfile=,mac={}", mac_address(topology_, node_)),
+         "-device", fmt::format("virtio-net-pci,netdev=net0,romfile=,mac={}", mac_address()),
          "-device", "virtio-rng-pci"});
     if (from_saved) argv.insert(argv.end(), {"-loadvm", kSnapshotTag, "-S"});
     return argv;
   }
-
-  LabStore store_;
-  Topology topology_;
-  LabNode node_;
-  std::string image_;
-  bool kvm_ = false;
-  std::string kernel_;
 };
 
 }  // namespace
 
-std::unique_ptr<Machine> make_qemu_machine(const LabStore& store, const Topology& topology,
-                                           const LabNode& node, const LabState& state) {
-  return std::make_unique<QemuMachine>(store, topology, node, state);
+std::unique_ptr<Machine> make_qemu_machine(const Lab& lab, const LabNode& node) {
+  return std::make_unique<QemuMachine>(lab, node);
 }
 
 }  // namespace ernstfall

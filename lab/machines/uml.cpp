@@ -24,19 +24,14 @@ Status signal_group(const ProcessId& process, int signal) {
 
 class UserModeMachine final : public Machine {
  public:
-  UserModeMachine(const LabStore& store, const Topology& topology, const LabNode& node,
-                  const LabState& state)
-      : store_(store), topology_(topology), node_(node), image_(state.image) {
-    if (const auto found = state.machines.find(node.name); found != state.machines.end())
-      kernel_ = found->second.kernel;
-  }
+  using Machine::Machine;
 
   Status make_disks(bool all_new, const std::stop_token&) override {
     std::error_code ec;
     // The kernel makes the missing copy-on-write file itself.
     if (all_new)
       for (const std::string& disk : disks()) fs::remove(file(disk), ec);
-    if (!topology_.in_pair(node_.name) || fs::exists(file(kData), ec)) return {};
+    if (!has_data() || fs::exists(file(kData), ec)) return {};
     ERNSTFALL_CHECK(write_file_atomic(file(kData), ""));
     fs::resize_file(file(kData), topology_.data_disk_bytes(), ec);
     if (ec) return fail_at(Errc::io, file(kData).string(), "cannot be made: {}", ec.message());
@@ -47,37 +42,27 @@ class UserModeMachine final : public Machine {
     if (process()) return {};
     if (stop.stop_requested())
       return fail_at(Errc::cancelled, node_.name, "stopped before it was started");
-    ProcessSpec spec;
-    ERNSTFALL_TRY(spec.argv, enter_prefix(store_));
+    // Its memory is a file in TMPDIR: on a disk it would be several times as slow.
+    Argv argv{"env", "LAB_KERNEL=" + choice_.kernel + "/linux", "TMPDIR=/dev/shm"};
     // A kernel panic aborts the program; avoid a core dump of the machine's whole memory.
-    spec.argv.insert(spec.argv.end(), {"prlimit", "--core=0", "--"});
+    argv.insert(argv.end(), {"prlimit", "--core=0", "--"});
     if (const std::string own = processor(); !own.empty())
-      spec.argv.insert(spec.argv.end(), {"taskset", "--cpu-list", own});
-    const Argv kernel = arguments();
-    spec.argv.insert(spec.argv.end(), kernel.begin(), kernel.end());
-    // Its memory is a file there: on a disk it would be several times as slow.
-    spec.extra_env = {{kLabMark, store_.folder().string()},
-                      {"LAB_KERNEL", kernel_ + "/linux"},
-                      {"TMPDIR", "/dev/shm"}};
+      argv.insert(argv.end(), {"taskset", "--cpu-list", own});
+    std::ranges::move(arguments(), std::back_inserter(argv));
     std::error_code ec;
     fs::remove(file("console.log"), ec);
-    ERNSTFALL_TRY(const int pid, spawn_detached(spec, file("console.log").string()));
-    return store_.remember_process(process_name(), pid);
+    return start_in_lab(store_, process_name(), argv, file("console.log"));
   }
 
   Status cut_power(Deadline deadline) override {
     if (const auto running = process()) {
       ERNSTFALL_CHECK(signal_group(*running, SIGKILL));
-      ERNSTFALL_CHECK(wait_for_group(running->pid, deadline));
+      // The disks are free for the next start only when the last of its processes is gone.
+      if (!poll_until(deadline, Millis(5), {}, [&] { return !process_group_alive(running->pid); }))
+        return fail_at(Errc::timeout, node_.name, "a process of the machine does not die");
     }
     store_.forget_process(process_name());
     return {};
-  }
-
-  Result<bool> is_on(const std::stop_token&) const override { return process().has_value(); }
-
-  Result<std::string> console(const std::stop_token&) const override {
-    return read_file(file("console.log"));
   }
 
   Status freeze(Deadline, const std::stop_token&) override { return signal(SIGSTOP); }
@@ -102,12 +87,9 @@ class UserModeMachine final : public Machine {
   static constexpr const char* kData = "data.img";
   static constexpr const char* kSaved = ".saved";
 
-  fs::path file(const std::string& what) const { return store_.node_file(node_.name, what); }
-  std::string process_name() const { return machine_process(node_.name); }
-  std::optional<ProcessId> process() const { return store_.process(process_name()); }
   std::vector<std::string> disks() const {
     std::vector<std::string> disks{kRoot};
-    if (topology_.in_pair(node_.name)) disks.push_back(kData);
+    if (has_data()) disks.push_back(kData);
     return disks;
   }
 
@@ -128,20 +110,18 @@ class UserModeMachine final : public Machine {
     for (int i = 0; i < CPU_SETSIZE; ++i)
       if (CPU_ISSET(i, &allowed)) processors.push_back(i);
     if (processors.empty()) return {};
-    const auto node = std::find_if(topology_.nodes.begin(), topology_.nodes.end(),
-                                   [&](const LabNode& one) { return one.name == node_.name; });
-    const auto index = static_cast<std::size_t>(node - topology_.nodes.begin());
     const std::size_t first = std::hash<std::string>{}(store_.folder().filename().string());
-    return std::to_string(processors[(first + index) % processors.size()]);
+    return std::to_string(processors[(first + index()) % processors.size()]);
   }
 
   Argv arguments() const {
     Argv argv{(data_folder() / "lab/kernels/run-uml").string(),
               fmt::format("mem={}M", node_.memory_bytes >> 20U),
               fmt::format("ubd0={},{}/root.img", file(kRoot).string(), image_),
-              fmt::format("ubd2r={}/modules.img", kernel_), "initrd=" + file("initrd").string(),
+              fmt::format("ubd2r={}/modules.img", choice_.kernel),
+              "initrd=" + file("initrd").string(),
               fmt::format("vec0:transport=tap,ifname={},depth=128,gro=1,mac={}",
-                          tap_name(topology_, node_.name), mac_address(topology_, node_)),
+                          tap_name(topology_, node_.name), mac_address()),
               "con=null", "con0=null,fd:1", "uml_dir=" + store_.folder().string(),
               "umid=" + node_.name + ".uml",
               // Several times as fast as ptrace, if the kernel supports it.
@@ -150,45 +130,23 @@ class UserModeMachine final : public Machine {
               // Skip the one-second RAID 6 benchmark and 512 unused legacy terminals at boot.
               // The unused virtio driver crashes if two programs reset the machine at once.
               "initcall_blacklist=raid6_init,virtio_uml_init", "pty.legacy_count=0"};
-    if (topology_.in_pair(node_.name))
-      argv.insert(argv.end(), {"ubd1=" + file(kData).string(), "lab.data=/dev/ubdb"});
+    if (has_data()) argv.insert(argv.end(), {"ubd1=" + file(kData).string(), "lab.data=/dev/ubdb"});
     return argv;
   }
 
-  // The disks are free for the next start only when the last of its processes is gone.
-  Status wait_for_group(int group, Deadline deadline) const {
-    while (process_group_alive(group)) {
-      if (deadline.expired())
-        return fail_at(Errc::timeout, node_.name, "a process of the machine does not die");
-      sleep_until(deadline.at_most(std::chrono::milliseconds(5)), {});
-    }
-    return {};
-  }
-
-  Status copy(const fs::path& from, const fs::path& to, Deadline deadline,
-              const std::stop_token& stop) const {
+  static Status copy(const fs::path& from, const fs::path& to, Deadline deadline,
+                     const std::stop_token& stop) {
     const std::string temporary = to.string() + ".new";
-    ProcessSpec spec;
-    spec.argv = {"cp", "--reflink=auto", "--sparse=auto", "--", from.string(), temporary};
-    ERNSTFALL_CHECK(run_process_ok(spec, deadline, stop));
-    std::error_code ec;
-    fs::rename(temporary, to, ec);
-    if (ec) return fail_at(Errc::io, to.string(), "cannot keep the disk: {}", ec.message());
-    return {};
+    ERNSTFALL_CHECK(run_process_ok(
+        {{"cp", "--reflink=auto", "--sparse=auto", "--", from, temporary}}, deadline, stop));
+    return keep_file(temporary, to);
   }
-
-  LabStore store_;
-  Topology topology_;
-  LabNode node_;
-  std::string image_;
-  std::string kernel_;
 };
 
 }  // namespace
 
-std::unique_ptr<Machine> make_user_mode_machine(const LabStore& store, const Topology& topology,
-                                                const LabNode& node, const LabState& state) {
-  return std::make_unique<UserModeMachine>(store, topology, node, state);
+std::unique_ptr<Machine> make_user_mode_machine(const Lab& lab, const LabNode& node) {
+  return std::make_unique<UserModeMachine>(lab, node);
 }
 
 }  // namespace ernstfall

@@ -78,6 +78,14 @@ class Deadline {
 // Sleeps until `deadline` or until `stop` is requested; true when the deadline was reached.
 bool sleep_until(Deadline deadline, const std::stop_token& stop);
 
+// Asks `is_done` every `period`. False: the deadline or the stop came first.
+template <typename Done>
+bool poll_until(Deadline deadline, Nanos period, const std::stop_token& stop, const Done& is_done) {
+  while (!is_done())
+    if (deadline.expired() || !sleep_until(deadline.at_most(period), stop)) return false;
+  return true;
+}
+
 // How many nights it is from a run that long ago until tonight's, both included. They do not begin at
 // the same minute.
 constexpr std::uint64_t nights_spanned(double age_ms) {

@@ -92,6 +92,11 @@ Status write_file_atomic(const std::filesystem::path& path, std::string_view con
   return fsync_directory(path.has_parent_path() ? path.parent_path() : ".");
 }
 
+bool file_exists(const std::filesystem::path& path) {
+  std::error_code ec;
+  return std::filesystem::exists(path, ec);
+}
+
 Status make_directories(const std::filesystem::path& path) {
   std::error_code ec;
   std::filesystem::create_directories(path, ec);

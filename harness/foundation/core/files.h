@@ -18,6 +18,7 @@ Result<std::string> read_file(const std::filesystem::path& path,
 Status write_file_atomic(const std::filesystem::path& path, std::string_view content,
                          unsigned mode = 0644);
 Status make_directories(const std::filesystem::path& path);
+bool file_exists(const std::filesystem::path& path);  // false also where that cannot be seen
 // Creates root/STEM, or root/STEM-2 and so on if it exists. The path is absolute.
 Result<std::filesystem::path> make_unique_folder(const std::filesystem::path& root,
                                                  const std::string& stem);

@@ -49,10 +49,17 @@ TEST_F(LabHosterTest, NodesGetOneSecretTokenAndARouteThroughTheGateway) {
   const LabStore store = lab_with(service_ + "hoster: {address: 10.78.0.1}");
   const Topology lab = store.topology().value();
   EXPECT_EQ(lab.hoster_url(), "http://10.77.0.1:8090");
-  const auto files = hoster_files(store, lab).value();
-  EXPECT_EQ(files.at(0).mode, 0600U);
-  EXPECT_EQ(files.at(0).content, hoster_files(store, lab)->at(0).content);
-  EXPECT_THAT(files.at(1).content, HasSubstr("10.78.0.1/32 via 10.77.0.1"));
+  const auto files = [&] {
+    Seed seed;
+    EXPECT_TRUE(add_hoster_files(seed, store, lab));
+    return seed.finish().value();
+  };
+  const std::string first = files();
+  constexpr std::size_t kModeToNameBytes = 96;
+  EXPECT_EQ(first.substr(first.find("seed/etc/hoster/token") - kModeToNameBytes, 8), "00008180")
+      << "a file with mode 0600";
+  EXPECT_EQ(first, files());
+  EXPECT_THAT(first, HasSubstr("10.78.0.1/32 via 10.77.0.1"));
 }
 
 }  // namespace

@@ -54,8 +54,8 @@ class UserModeMachineTest : public ::testing::Test {
     LabState state;
     state.image = folder_;
     state.machines["a"] = {MachineKind::uml, folder_};
-    const Topology lab = *store_->topology();
-    machine_ = make_machine(*store_, lab, *lab.find("a"), state);
+    lab_ = std::make_unique<Lab>(Lab{*store_, *store_->topology(), state});
+    machine_ = make_machine(*lab_, *lab_->topology.find("a"));
   }
   void TearDown() override {
     (void)machine_->cut_power(soon());
@@ -73,6 +73,7 @@ class UserModeMachineTest : public ::testing::Test {
 
   fs::path folder_;
   std::unique_ptr<LabStore> store_;
+  std::unique_ptr<Lab> lab_;
   std::unique_ptr<Machine> machine_;
 };
 
