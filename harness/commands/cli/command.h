@@ -1,8 +1,6 @@
-// command: how a subcommand joins the program. Each has a file here that exports one
-// add_NAME(app, context), which declares its options and sets a callback. main() lists them.
+// command: the parts of the program. A subcommand is declared in the file of its group; see options.h.
 #pragma once
 
-#include <initializer_list>
 #include <string>
 #include <vector>
 
@@ -13,7 +11,8 @@
 
 namespace CLI {
 class App;
-}
+class Option;
+}  // namespace CLI
 
 namespace ernstfall::cli {
 
@@ -23,44 +22,23 @@ struct Context {
   ExitCode exit_code = ExitCode::pass;  // set by the callback
 };
 
-// The program with these subcommands; returns its exit code.
-using AddCommand = void (*)(CLI::App& app, Context& context);
-int run_program(int argc, char** argv, std::initializer_list<AddCommand> commands);
+// Returns the exit code.
+int run_program(int argc, char** argv);
 
 // "ernstfall: where: what" on stderr, several lines kept; sets the exit code from the error.
 void report_error(Context& context, const Error& error);
 
-void add_cluster_options(CLI::App& command, ClusterOption& option);
-void add_consent_options(CLI::App& command, Consent& consent);
+// In the order of --help.
+void add_setup_commands(CLI::App& app, Context& context);
+void add_asking_commands(CLI::App& app, Context& context);
+void add_fault_commands(CLI::App& app, Context& context);
+void add_result_commands(CLI::App& app, Context& context);
+void add_lab_commands(CLI::App& app, Context& context);
+bool passes_a_command_on(int argc, char** argv);  // lab ssh, lab exec
 
-void add_lab(CLI::App& app, Context& context);          // lab_command.cpp
-bool passes_a_command_on(int argc, char** argv);        // lab ssh, lab exec
-void add_check(CLI::App& app, Context& context);        // check_command.cpp
-void add_init(CLI::App& app, Context& context);         // init_command.cpp
-void add_validate(CLI::App& app, Context& context);     // validate_command.cpp: validate, schema
-void add_list(CLI::App& app, Context& context);         // list_command.cpp
-void add_scenario(CLI::App& app, Context& context);     // scenario_command.cpp
-void add_try_upgrade(CLI::App& app, Context& context);  // gate_command.cpp
-void add_rehearse(CLI::App& app, Context& context);     // run_command.cpp
-void add_run(CLI::App& app, Context& context);          // run_command.cpp
-void add_heal(CLI::App& app, Context& context);         // heal_command.cpp
-void add_inject(CLI::App& app, Context& context);       // inject_command.cpp
-void add_report(CLI::App& app, Context& context);       // report_command.cpp: report, recheck
-void add_compare(CLI::App& app, Context& context);      // compare_command.cpp
-void add_assess(CLI::App& app, Context& context);       // assess_command.cpp
-void add_plan(CLI::App& app, Context& context);         // plan_command.cpp
-void add_night(CLI::App& app, Context& context);        // night_command.cpp
-void add_accept(CLI::App& app, Context& context);       // accept_command.cpp
-void add_limits(CLI::App& app, Context& context);       // limits_command.cpp
-void add_gate(CLI::App& app, Context& context);         // gate_command.cpp
-void add_notify(CLI::App& app, Context& context);       // notify_command.cpp
-void add_trend(CLI::App& app, Context& context);        // trend_command.cpp
-void add_history(CLI::App& app,
-                 Context& context);  // history_command.cpp: a run's history as JSON lines
-void add_keeper(CLI::App& app, Context& context);  // keeper_command.cpp: the local dead-man
-
-void add_command_help(CLI::App& app, Context& context);  // after all commands
-void add_help_examples(CLI::App& app);
-void use_plain_help(CLI::App& app);
+void use_plain_help(CLI::App& app);                              // after all commands
+std::vector<std::string> choices_of(const CLI::Option& option);  // none: it takes any word
+// Names the word that CLI11 has refused, and what was meant. Empty: CLI11's own message will do.
+std::string explain_usage(const CLI::App& program, int argc, const char* const* argv);
 
 }  // namespace ernstfall::cli

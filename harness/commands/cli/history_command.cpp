@@ -143,9 +143,10 @@ Result<ExitCode> print_history(const HistoryOptions& options) {
 
 }  // namespace
 
-void add_history(CLI::App& app, Context& context) {
-  const auto [command, options] = add_command<HistoryOptions>(
-      app, context, "history", print_history, "print a run's raw history as JSON lines");
+void add_history(const Commands& commands) {
+  const auto [command, options] = commands.add<HistoryOptions>(
+      print_history, {"history", "print a run's raw history as JSON lines",
+                      "runs/latest --kind events", "0 complete, 2 truncated or damaged"});
   command->add_option("run", options->run, "run folder")->capture_default_str();
   command->add_option("--kind", options->kind, "only records of this kind")
       ->check(CLI::IsMember({"samples", "events", "ledger"}));

@@ -2,12 +2,10 @@
 #include <fmt/core.h>
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <cerrno>
-#include <memory>
 #include <nlohmann/json.hpp>
 
-#include "harness/commands/cli/command.h"
+#include "harness/commands/cli/options.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/setup/twin_lab.h"
 #include "harness/foundation/core/files.h"
@@ -180,21 +178,20 @@ bool passes_a_command_on(int argc, char** argv) {
   return what == "ssh" || what == "exec";
 }
 
-void add_lab(CLI::App& app, Context& context) {
+void add_lab_commands(CLI::App& app, Context& context) {
   auto options = std::make_shared<LabOptions>();
-  CLI::App* lab = app.add_subcommand("lab", "manage disposable local clusters with real DRBD");
-  lab->require_subcommand(1);
-  const auto add = [&](const std::string& name, const std::string& help,
-                       std::function<Status(CLI::App*)> run) {
-    CLI::App* command = lab->add_subcommand(name, help);
+  const Commands lab = Commands{app, context, "Commands for a lab on this machine"}.add_parent(
+      {"lab", "manage disposable local clusters with real DRBD", "up",
+       "0 done; `lab ssh` and `lab exec` return that of their command"});
+  const auto add = [&](const Help& help, std::function<Status(CLI::App*)> run) {
+    CLI::App* command = lab.declare(help);
     command->add_option("--lab", options->lab, "name of the lab")->capture_default_str();
     command->callback([command, run = std::move(run), &context] {
       if (const auto status = run(command); !status) report_error(context, status.error());
     });
     return command;
   };
-  const auto quiet = [](std::string_view text) { say(text); };
-  CLI::App* up_command = add("up", "create or start a lab; safe to repeat",
+  CLI::App* up_command = add({"up", "create or start a lab; safe to repeat", "--topology practice"},
                              [=](CLI::App* c) { return up(*options, c->count("--lab") > 0); });
   CLI::Option* topology = up_command->add_option("--topology", options->topology,
                                                  "topology file, or the name of a shipped one");
@@ -203,46 +200,47 @@ void add_lab(CLI::App& app, Context& context) {
       ->add_option("--like", options->like,
                    "copy the cluster in this file; its nodes are only read")
       ->excludes(topology);
-  add("topology", "print a topology file that copies a real cluster",
+  add({"topology", "print a topology file that copies a real cluster", "--like home.yaml"},
       [=](CLI::App*) { return print_twin(options->like); })
       ->add_option("--like", options->like, "its cluster file")
       ->required();
-  add("kernel", "show which kernel to build custom modules for", [=](CLI::App*) {
-    return kernel(*options);
-  })->add_option("--topology", options->topology, "topology file, or the name of a shipped one");
-  CLI::App* down = add("down", "stop a lab, keeping its disks and snapshot",
-                       [=](CLI::App*) { return take_down(*options); });
+  add({"kernel", "show which kernel to build custom modules for", "--topology quorum"},
+      [=](CLI::App*) { return kernel(*options); })
+      ->add_option("--topology", options->topology, "topology file, or the name of a shipped one");
+  CLI::App* down =
+      add({"down", "stop a lab, keeping its disks and snapshot", "--lab practice --purge"},
+          [=](CLI::App*) { return take_down(*options); });
   down->add_flag("--purge", options->purge, "also delete the disks and snapshot");
-  add("status", "show a lab's machines and their state", [=](CLI::App*) {
+  add({"status", "show a lab's machines and their state", "--lab practice"}, [=](CLI::App*) {
     return status(*options);
   })->add_flag("--json", options->json, "print one JSON document");
-  add("list", "list all labs", [](CLI::App*) { return list(); });
-  add("snapshot", "save the state of all machines",
-      [=](CLI::App*) { return lab_snapshot(options->lab, {}, quiet); });
-  add("reset", "restore the snapshot",
-      [=](CLI::App*) { return lab_reset(options->lab, {}, quiet); });
-  CLI::App* ssh_command = add("ssh", "open a shell or run a command on a node",
-                              [=, &context](CLI::App*) { return ssh(*options, context.words); });
+  add({"list", "list all labs", ""}, [](CLI::App*) { return list(); });
+  add({"snapshot", "save the state of all machines", "--lab practice"},
+      [=](CLI::App*) { return lab_snapshot(options->lab, {}, say); });
+  add({"reset", "restore the snapshot", "--lab practice"},
+      [=](CLI::App*) { return lab_reset(options->lab, {}, say); });
+  CLI::App* ssh_command =
+      add({"ssh", "open a shell or run a command on a node", "prod -- drbdadm status"},
+          [=, &context](CLI::App*) { return ssh(*options, context.words); });
   ssh_command->add_option("node", options->node, "node")->required();
   ssh_command->add_option("command", options->argv, "command and its arguments");
-  add("console", "print a node's serial console output",
+  add({"console", "print a node's serial console output", "prod"},
       [=](CLI::App*) { return console(*options); })
       ->add_option("node", options->node, "node")
       ->required();
-  add("exec", "run a command in the lab's network", [=, &context](CLI::App*) {
+  add({"exec", "run a command in the lab's network", "-- ping -c 1 10.77.0.11"}, [=, &context](
+                                                                                     CLI::App*) {
     return exec(*options, context.words);
   })->add_option("command", options->argv, "command and its arguments, after --");
-  CLI::App* chassis_command = add("chassis", "handle a management controller's request",
+  CLI::App* chassis_command = add({"chassis", "handle a management controller's request"},
                                   [=](CLI::App*) { return chassis(*options); });
-  chassis_command->group("");
   chassis_command->add_option("node", options->node, "node")->required();
   chassis_command->add_option("words", options->argv, "get power; set power 0; check power 1");
-  add("line", "carry the traffic of a site",
+  add({"line", "carry the traffic of a site"},
       [=](CLI::App*) { return carry_line(options->lab, options->site); })
-      ->group("")
       ->add_option("site", options->site, "site")
       ->required();
-  CLI::App* power_command = add("power", "switch a node's power: off is a power cut",
+  CLI::App* power_command = add({"power", "switch a node's power: off is a power cut", "prod off"},
                                 [=](CLI::App*) { return power(*options); });
   power_command->add_option("node", options->node, "node")->required();
   power_command->add_option("what", options->what, "on, off, cycle or status")

@@ -1,15 +1,13 @@
 // list_command: `ernstfall list KIND`: the scenarios, and the catalogues they draw on.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
-#include <memory>
 
 #include "harness/analysis/assess/assessment.h"
 #include "harness/analysis/check/lint.h"
-#include "harness/commands/cli/command.h"
 #include "harness/commands/cli/faults_page.h"
 #include "harness/commands/cli/list_scenarios.h"
+#include "harness/commands/cli/options.h"
 #include "harness/commands/launch/cluster_option.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/foundation/core/json.h"
@@ -154,10 +152,11 @@ void list(ListOptions options, Context& context) {
 
 }  // namespace
 
-void add_list(CLI::App& app, Context& context) {
+void add_list(const Commands& commands) {
   auto options = std::make_shared<ListOptions>();
-  CLI::App* command = app.add_subcommand(
-      "list", "list scenarios, topologies, faults, probes, checks, loads or rules");
+  CLI::App* command = commands.declare(
+      {"list", "list scenarios, topologies, faults, probes, checks, loads or rules",
+       "scenarios --cluster home.yaml", kDone});
   command
       ->add_option("what", options->what,
                    "checks judge one run, rules give a cluster its class in `assess`, and lint is "
@@ -171,7 +170,7 @@ void add_list(CLI::App& app, Context& context) {
   command->add_flag("--json", options->json, "print one JSON document");
   command->add_flag("--markdown", options->markdown,
                     "print the reference page for faults, rules or lint");
-  command->callback([options, &context] { list(*options, context); });
+  command->callback([options, &context = commands.context] { list(*options, context); });
 }
 
 }  // namespace ernstfall::cli

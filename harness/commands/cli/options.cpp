@@ -12,6 +12,32 @@ bool takes_default_cluster(const CLI::App& command) {
   return name != "heal" && name != "validate";
 }
 
+CLI::App* Commands::declare(const Help& help) const {
+  CLI::App* command = parent.add_subcommand(help.name, help.summary);
+  if (help.example == nullptr) return command->group("")->footer("");
+  const std::string above = parent.get_parent() != nullptr ? parent.get_name() + " " : "";
+  std::string footer =
+      fmt::format("Example:\n  ernstfall {}{} {}\n\n", above, help.name, help.example);
+  if (help.exit_codes != nullptr)
+    footer += fmt::format(
+        "Exit codes: {}{}.\nErrors: 64 wrong arguments or file, 69 cluster unreachable, busy or "
+        "unhealthy,\n70 internal.",
+        help.exit_codes,
+        help.dirt == Dirt::possible ? ",\n3 dirty: something may still be broken on a node" : "");
+  return command->group(group)->footer(footer);
+}
+
+Commands Commands::add_parent(const Help& help) const {
+  return {*declare(help)->require_subcommand(1), context, parent.get_group()};
+}
+
+void add_cluster_options(CLI::App& command, ClusterOption& option) {
+  auto* file =
+      command.add_option("--cluster", option.file, "cluster file (default: $ERNSTFALL_CLUSTER)");
+  command.add_option("--lab", option.lab, "a running lab, by name (default: homelab)")
+      ->excludes(file);
+}
+
 void add_language_option(CLI::App& command, Language& language) {
   add_parsed(command, "--lang", language, parse_language, "language: en or de")->default_str("en");
 }
@@ -39,7 +65,10 @@ void add_run_options(CLI::App& command, RunRequest& request, const char* dry_run
   add_parsed(command, "--dead-man", request.dead_man, parse_dead_man,
              "nodes undo a fault by themselves after this long without a heartbeat")
       ->default_str(duration_literal(request.dead_man));
-  add_consent_options(command, request.consent);
+  command.add_flag("--yes", request.consent.yes,
+                   "run even if the cluster is not marked disposable");
+  command.add_option("--i-know-what-i-do", request.consent.destroy,
+                     "name of the cluster: allow faults that may destroy its data");
 }
 
 void add_primary_option(CLI::App& command, Consent& consent) {
@@ -53,6 +82,36 @@ void add_scenarios_option(CLI::App& command, std::string& folder) {
   command.add_option("--scenarios", folder,
                      "take only this folder's scenarios, not the shipped ones or those in "
                      "home/scenarios next to home.yaml or ./scenarios");
+}
+
+void add_upgrade_options(CLI::App& command, UpgradeOptions& upgrade) {
+  command.add_option("--image", upgrade.image, "the new version: an image for the service's pod");
+  command.add_option("--manifest", upgrade.manifest_file,
+                     "or a file with its manifests, as `helm template` prints them");
+  command.add_option("--command", upgrade.command, "or a command in place of its unit's own");
+  command.add_option("--container,--unit", upgrade.target,
+                     "the one to upgrade, if there are several");
+  command
+      .add_option("--before-start", upgrade.before_start,
+                  "shell command that prepares the new version; may be repeated")
+      ->allow_extra_args(false);
+  command
+      .add_option("--after-start", upgrade.after_start, "the same, once the new version answers")
+      ->allow_extra_args(false);
+  command.add_option(
+      "--migrated-when", upgrade.migrated_when,
+      "text that it logs after its migration (default: wait until the volume is idle)");
+  add_parsed(command, "--migration-max", upgrade.migration_max, parse_duration,
+             "time limit for a migration or command")
+      ->default_str("30min");
+  command.add_option("--start-max", upgrade.start_max, "time limit for a start")
+      ->default_str("5min");
+  command.add_option("--room", upgrade.room, "memory for changes to the copy")->default_str("1GiB");
+  command.add_flag("--all-users", upgrade.all_users,
+                   "log in to the copy as every OpenCloud user, and compare their files");
+  command.add_option("--admin", upgrade.admin, "an OpenCloud user who may list the others")
+      ->capture_default_str();
+  command.add_flag("--show-names", upgrade.show_names, "allow users' file names in the report");
 }
 
 }  // namespace ernstfall::cli

@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "harness/commands/cli/command.h"
+#include "harness/commands/gate/gate_run.h"
 #include "harness/commands/run/one_run.h"
 
 namespace ernstfall::cli {
@@ -14,22 +15,49 @@ namespace ernstfall::cli {
 // False where a cluster would change what the command does: `assess RUNS` only reads, for example.
 bool takes_default_cluster(const CLI::App& command);
 
-// Adds a subcommand that calls `run` with its parsed options. `run` returns an exit code, or a
-// Status if it has no verdict.
-template <typename Options, typename Run>
-std::pair<CLI::App*, Options*> add_command(CLI::App& app, Context& context, const char* name,
-                                           Run run, const char* summary) {
-  const auto options = std::make_shared<Options>();
-  CLI::App* command = app.add_subcommand(name, summary);
-  command->callback([=, &context] {
-    if constexpr (requires { options->cluster.lab; })
-      if (takes_default_cluster(*command)) default_to_environment(options->cluster);
-    auto result = run(*options);
-    if (!result) return report_error(context, result.error());
-    if constexpr (!std::is_same_v<decltype(result), Status>) context.exit_code = *result;
-  });
-  return {command, options.get()};
-}
+inline constexpr const char* kDone = "0 done";
+inline constexpr const char* kFindings =
+    "0 notices at most, 1 errors or warnings, 2 something is unknown";
+inline constexpr const char* kVerdict = "0 passed, 1 expectation violated, 2 inconclusive";
+
+enum class Dirt { impossible, possible };
+
+struct Help {
+  const char* name;
+  const char* summary;
+  const char* example = nullptr;     // its arguments; without one the command is hidden
+  const char* exit_codes = nullptr;  // not repeated below a parent, such as `lab`
+  Dirt dirt = Dirt::impossible;
+};
+
+// One group of subcommands in --help.
+struct Commands {
+  CLI::App& parent;
+  Context& context;
+  std::string group;
+
+  CLI::App* declare(const Help& help) const;
+  Commands add_parent(const Help& help) const;  // returns what is below it
+  // A subcommand that calls `run` with its parsed options. `run` returns an exit code, or a Status if
+  // it has no verdict.
+  template <typename Options, typename Run>
+  std::pair<CLI::App*, Options*> add(Run run, const Help& help) const {
+    const auto options = std::make_shared<Options>();
+    CLI::App* command = declare(help);
+    command->callback([command, options, run, &outcome = context] {
+      if constexpr (requires { options->cluster.lab; })
+        if (takes_default_cluster(*command)) default_to_environment(options->cluster);
+      auto result = run(*options);
+      if (!result) return report_error(outcome, result.error());
+      if constexpr (!std::is_same_v<decltype(result), Status>) outcome.exit_code = *result;
+    });
+    return {command, options.get()};
+  }
+};
+
+// These print by themselves, and have a file each.
+void add_list(const Commands& commands);
+void add_history(const Commands& commands);
 
 // An option whose text `parse` turns into a Result. An empty text leaves an optional value unset.
 template <typename Value, typename Parse>
@@ -47,6 +75,7 @@ CLI::Option* add_parsed(CLI::App& command, const std::string& name, Value& value
   return command.add_option_function<std::string>(name, take, help);
 }
 
+void add_cluster_options(CLI::App& command, ClusterOption& option);
 void add_language_option(CLI::App& command, Language& language);
 void add_json_option(CLI::App& command, bool& json);
 void add_verbose_option(CLI::App& command, Output& output);
@@ -55,5 +84,6 @@ void add_primary_option(CLI::App& command, Consent& consent);
 // The cluster, consent, --runs, --dead-man and --dry-run, which means something else each time.
 void add_run_options(CLI::App& command, RunRequest& request, const char* dry_run_help);
 void add_scenarios_option(CLI::App& command, std::string& folder);
+void add_upgrade_options(CLI::App& command, UpgradeOptions& upgrade);
 
 }  // namespace ernstfall::cli

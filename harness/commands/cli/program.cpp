@@ -7,7 +7,6 @@
 #include <string_view>
 
 #include "harness/commands/cli/command.h"
-#include "harness/commands/cli/usage_error.h"
 #include "harness/commands/launch/output_guard.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/launch/trace_option.h"
@@ -48,12 +47,15 @@ void look_for_system_programs() {
   ::setenv("PATH", folders.c_str(), 1);
 }
 
-int run(int argc, char** argv, std::initializer_list<AddCommand> commands) {
+int run(int argc, char** argv) {
   CLI::App app{"Ernstfall: how long recovery really took, and what was really lost"};
   app.require_subcommand(1);
   app.set_version_flag("--version", "ernstfall " ERNSTFALL_VERSION);
   Context context;
-  for (const AddCommand add : commands) add(app, context);
+  for (const auto add : {add_setup_commands, add_asking_commands, add_fault_commands,
+                         add_result_commands, add_lab_commands})
+    add(app, context);
+  use_plain_help(app);
   std::vector<std::string> names{"help"};
   for (const CLI::App* command : app.get_subcommands({})) names.push_back(command->get_name());
   remember_how_called(argv[0], names);
@@ -89,7 +91,7 @@ int run(int argc, char** argv, std::initializer_list<AddCommand> commands) {
 
 }  // namespace
 
-int run_program(int argc, char** argv, std::initializer_list<AddCommand> commands) {
+int run_program(int argc, char** argv) {
   try {
     guard_output();
     look_for_system_programs();
@@ -102,24 +104,11 @@ int run_program(int argc, char** argv, std::initializer_list<AddCommand> command
                   std::find_if(words.begin() + 2, words.end(),
                                [](const char* word) { return *word == '-'; }));
     }
-    return run(argc, words.data(), commands);
+    return run(argc, words.data());
   } catch (const std::exception& error) {  // what is not caught elsewhere
     fmt::print(stderr, "ernstfall: internal error: {}\n", error.what());
     return static_cast<int>(ExitCode::internal);
   }
-}
-
-void add_cluster_options(CLI::App& command, ClusterOption& option) {
-  auto* file =
-      command.add_option("--cluster", option.file, "cluster file (default: $ERNSTFALL_CLUSTER)");
-  command.add_option("--lab", option.lab, "a running lab, by name (default: homelab)")
-      ->excludes(file);
-}
-
-void add_consent_options(CLI::App& command, Consent& consent) {
-  command.add_flag("--yes", consent.yes, "run even if the cluster is not marked disposable");
-  command.add_option("--i-know-what-i-do", consent.destroy,
-                     "name of the cluster: allow faults that may destroy its data");
 }
 
 }  // namespace ernstfall::cli

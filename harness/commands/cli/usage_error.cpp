@@ -1,6 +1,4 @@
 // usage_error: parses a command line as CLI11 does, up to the first unknown word.
-#include "harness/commands/cli/usage_error.h"
-
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
@@ -8,6 +6,7 @@
 #include <map>
 #include <vector>
 
+#include "harness/commands/cli/command.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
@@ -52,18 +51,9 @@ std::vector<std::string> command_names(const CLI::App& app) {
   return names;
 }
 
-// The words that an option takes, when there are only some: "TEXT:{scenarios,faults}".
-std::vector<std::string> choices(const CLI::Option& option) {
-  const std::string type = option.get_type_name();
-  const std::size_t open = type.find(":{");
-  const std::size_t close = type.find('}', open);
-  if (open == std::string::npos || close == std::string::npos) return {};
-  return split(std::string_view(type).substr(open + 2, close - open - 2), ',');
-}
-
 std::string wrong_choice(const CLI::Option& option, const std::string& word) {
-  const std::vector<std::string> known = choices(option);
-  if (known.empty() || std::find(known.begin(), known.end(), word) != known.end()) return {};
+  const std::vector<std::string> known = choices_of(option);
+  if (known.empty() || contains(known, word)) return {};
   return fmt::format("{}: there is no \"{}\"{}", option.get_name(), word, meant(word, known, ""));
 }
 
