@@ -32,18 +32,17 @@ Status certificates(const LabStore& store, const Topology& topology, const std::
   const Argv common{
       "openssl", "req",   "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
       "-nodes",  "-days", "3650"};
-  Argv ca = common;
-  ca.insert(ca.end(), {"-subj", "/CN=ernstfall lab " + topology.name, "-keyout", "ca.key", "-out",
-                       "ca.pem", "-addext", "keyUsage=critical,keyCertSign"});
+  const Argv ca =
+      with_more(common, {"-subj", "/CN=ernstfall lab " + topology.name, "-keyout", "ca.key", "-out",
+                         "ca.pem", "-addext", "keyUsage=critical,keyCertSign"});
   ERNSTFALL_CHECK(run_briefly({.argv = ca, .working_folder = store.folder()}, stop));
   std::string names = "subjectAltName=DNS:" + topology.service_name;
   for (const LabNode& node : topology.nodes) names += ",DNS:" + node.name + ",IP:" + node.address;
   if (!topology.service_address.empty()) names += ",IP:" + topology.service_address;
-  Argv server = common;
-  server.insert(server.end(),
-                {"-CA", "ca.pem", "-CAkey", "ca.key", "-subj", "/CN=" + topology.service_name,
-                 "-addext", names, "-addext", "basicConstraints=critical,CA:FALSE", "-keyout",
-                 "server.key", "-out", "server.pem.new"});
+  const Argv server = with_more(
+      common, {"-CA", "ca.pem", "-CAkey", "ca.key", "-subj", "/CN=" + topology.service_name,
+               "-addext", names, "-addext", "basicConstraints=critical,CA:FALSE", "-keyout",
+               "server.key", "-out", "server.pem.new"});
   ERNSTFALL_CHECK(run_briefly({.argv = server, .working_folder = store.folder()}, stop));
   return keep_file(store.file("server.pem.new"), store.file("server.pem"));
 }

@@ -15,8 +15,8 @@ namespace fs = std::filesystem;
 
 std::vector<Tool> tools_of_lab(const Topology& topology, bool as_root) {
   const auto has = [&topology](std::initializer_list<MachineKind> kinds) {
-    return std::any_of(topology.nodes.begin(), topology.nodes.end(),
-                       [&](const LabNode& node) { return contains(kinds, node.machine); });
+    return std::ranges::any_of(topology.nodes,
+                               [&](const LabNode& node) { return contains(kinds, node.machine); });
   };
   std::vector<Tool> tools{
       {"mmdebstrap", "mmdebstrap"},

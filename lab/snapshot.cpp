@@ -31,8 +31,7 @@ Machines all_machines(const Lab& lab) {
 }
 
 bool keep_memory(const Machines& machines) {
-  return std::any_of(machines.begin(), machines.end(),
-                     [](const auto& machine) { return machine->saves_memory(); });
+  return std::ranges::any_of(machines, [](const auto& machine) { return machine->saves_memory(); });
 }
 
 Status resume_all(const Lab& lab, const std::stop_token& stop) {

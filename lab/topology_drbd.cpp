@@ -63,9 +63,7 @@ void drbd_nine_keys(yaml::Keys& keys, Topology& lab, bool with_files) {
 
 std::vector<std::string> Topology::drbd_members() const {
   if (drbd_resource.empty()) return {};
-  std::vector<std::string> members{drbd_primary, drbd_secondary};
-  members.insert(members.end(), drbd_diskless.begin(), drbd_diskless.end());
-  return members;
+  return with_more({drbd_primary, drbd_secondary}, drbd_diskless);
 }
 
 std::uint64_t Topology::data_disk_bytes() const {

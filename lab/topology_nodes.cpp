@@ -43,7 +43,7 @@ std::string Topology::direct_url(const LabNode& node) const {
 }
 
 bool Topology::has_bmc() const {
-  return std::any_of(nodes.begin(), nodes.end(), [](const LabNode& n) { return !n.bmc.empty(); });
+  return std::ranges::any_of(nodes, [](const LabNode& n) { return !n.bmc.empty(); });
 }
 
 std::string Topology::gateway() const {

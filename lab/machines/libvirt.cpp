@@ -48,6 +48,17 @@ class LibvirtLab {
                           Nanos at_most = kAnswerMax) const {
     return virsh_.run(command, Deadline::after(at_most), stop);
   }
+  Status order(const Argv& command, const std::stop_token& stop, Nanos at_most = kAnswerMax) const {
+    ERNSTFALL_CHECK(run(command, stop, at_most));
+    return {};
+  }
+
+  Status order_if_listed(const Argv& list, const std::string& what, const Argv& command,
+                         const std::stop_token& stop, Nanos at_most = kAnswerMax) const {
+    ERNSTFALL_TRY(const bool there, lists(list, what, stop));
+    return there ? order(command, stop, at_most) : Status();
+  }
+
   // Whether the item appears in a command's output, which has one per line.
   Result<bool> lists(const Argv& command, const std::string& what,
                      const std::stop_token& stop) const {
@@ -61,17 +72,15 @@ class LibvirtLab {
   Status define(const std::string& command, const std::string& file, const std::string& xml,
                 const std::stop_token& stop) const {
     ERNSTFALL_CHECK(write_file_atomic(store_.file(file), xml, 0600));
-    ERNSTFALL_CHECK(run({command, "--file", store_.file(file).string()}, stop));
-    return {};
+    return order({command, "--file", store_.file(file).string()}, stop);
   }
 
   Result<bool> has_file(const std::string& file, const std::stop_token& stop) const {
     return lists({"vol-list", "--pool", pool()}, file, stop);
   }
   Status remove_file(const std::string& file, const std::stop_token& stop) const {
-    ERNSTFALL_TRY(const bool there, has_file(file, stop));
-    if (there) ERNSTFALL_CHECK(run({"vol-delete", "--pool", pool(), "--vol", file}, stop));
-    return {};
+    return order_if_listed({"vol-list", "--pool", pool()}, file,
+                           {"vol-delete", "--pool", pool(), "--vol", file}, stop);
   }
   Status upload(const fs::path& from, const std::string& file, const std::stop_token& stop) const {
     std::error_code ec;
@@ -81,10 +90,9 @@ class LibvirtLab {
     ERNSTFALL_CHECK(run({"vol-create-as", "--pool", pool(), "--name", file, "--capacity",
                          fmt::format("{}b", size), "--allocation", "0", "--format", "raw"},
                         stop));
-    ERNSTFALL_CHECK(
-        run({"vol-upload", "--pool", pool(), "--vol", file, "--file", from.string(), "--sparse"},
-            stop, kCopyMax));
-    return {};
+    return order(
+        {"vol-upload", "--pool", pool(), "--vol", file, "--file", from.string(), "--sparse"}, stop,
+        kCopyMax);
   }
   Status make_disk(const std::string& file, std::uint64_t bytes, const std::string& backing,
                    const std::stop_token& stop) const {
@@ -93,16 +101,13 @@ class LibvirtLab {
                  fmt::format("{}b", bytes), "--format", "qcow2"};
     if (!backing.empty())
       command.insert(command.end(), {"--backing-vol", backing, "--backing-vol-format", "raw"});
-    ERNSTFALL_CHECK(run(command, stop));
-    return {};
+    return order(command, stop);
   }
 
   // Also removes libvirt's snapshot metadata; the snapshots themselves are in the disks.
   Status undefine(const std::string& node, const std::stop_token& stop) const {
-    ERNSTFALL_TRY(const bool defined, lists({"list", "--all", "--uuid"}, domain(node), stop));
-    if (defined)
-      ERNSTFALL_CHECK(run({"undefine", "--domain", domain(node), "--snapshots-metadata"}, stop));
-    return {};
+    return order_if_listed({"list", "--all", "--uuid"}, domain(node),
+                           {"undefine", "--domain", domain(node), "--snapshots-metadata"}, stop);
   }
 
   // `kind` is "pool" or "net", as in virsh's commands.
@@ -127,10 +132,8 @@ class LibvirtLab {
     // The console files were written without the pool's knowledge.
     ERNSTFALL_CHECK(run({"pool-refresh", "--pool", pool()}, stop));
     ERNSTFALL_TRY(const std::string files, run({"vol-list", "--pool", pool()}, stop));
-    for (const std::string& line : split(files, '\n'))
-      if (!trim(line).empty())
-        ERNSTFALL_CHECK(
-            run({"vol-delete", "--pool", pool(), "--vol", split(trim(line), ' ')[0]}, stop));
+    for (const std::string& line : filled_lines(files))
+      ERNSTFALL_CHECK(run({"vol-delete", "--pool", pool(), "--vol", split(line, ' ')[0]}, stop));
     for (const char* step : {"pool-destroy", "pool-delete", "pool-undefine"})
       ERNSTFALL_CHECK(run({step, "--pool", pool()}, stop));
     return {};
@@ -166,8 +169,7 @@ class LibvirtMachine final : public Machine {
     if (on) return {};
     ERNSTFALL_CHECK(
         lab_.define("define", node_.name + ".domain.xml", domain_xml(definition()), stop));
-    ERNSTFALL_CHECK(lab_.run({"start", "--domain", domain()}, stop));
-    return {};
+    return lab_.order({"start", "--domain", domain()}, stop);
   }
 
   Status cut_power(Deadline deadline) override {
@@ -185,26 +187,26 @@ class LibvirtMachine final : public Machine {
     return lab_.lists({"list", "--uuid"}, domain(), stop);
   }
 
-  Status freeze(Deadline, const std::stop_token& stop) override { return order("suspend", stop); }
-  Status go_on(Deadline, const std::stop_token& stop) override { return order("resume", stop); }
+  Status freeze(Deadline, const std::stop_token& stop) override {
+    return lab_.order({"suspend", "--domain", domain()}, stop);
+  }
+  Status go_on(Deadline, const std::stop_token& stop) override {
+    return lab_.order({"resume", "--domain", domain()}, stop);
+  }
 
   Status save(Deadline, const std::stop_token& stop) override {
-    ERNSTFALL_TRY(const bool there, lab_.lists({"snapshot-list", "--domain", domain(), "--name"},
-                                               kSnapshotName, stop));
-    if (there)
-      ERNSTFALL_CHECK(
-          lab_.run({"snapshot-delete", "--domain", domain(), kSnapshotName}, stop, kCopyMax));
-    ERNSTFALL_CHECK(lab_.run({"snapshot-create-as", "--domain", domain(), "--name", kSnapshotName},
-                             stop, kCopyMax));
-    return {};
+    ERNSTFALL_CHECK(lab_.order_if_listed(
+        {"snapshot-list", "--domain", domain(), "--name"}, kSnapshotName,
+        {"snapshot-delete", "--domain", domain(), kSnapshotName}, stop, kCopyMax));
+    return lab_.order({"snapshot-create-as", "--domain", domain(), "--name", kSnapshotName}, stop,
+                      kCopyMax);
   }
   Status start_saved(const std::stop_token& stop) override {
     ERNSTFALL_TRY(const bool on, is_on(stop));
     if (on) return {};
-    ERNSTFALL_CHECK(lab_.run(
+    return lab_.order(
         {"snapshot-revert", "--domain", domain(), "--snapshotname", kSnapshotName, "--paused"},
-        stop, kCopyMax));
-    return {};
+        stop, kCopyMax);
   }
 
   Result<std::string> console(const std::stop_token& stop) const override {
@@ -220,10 +222,6 @@ class LibvirtMachine final : public Machine {
   std::string domain() const { return lab_.domain(node_.name); }
   std::string volume(const std::string& what) const { return node_.name + "." + what; }
 
-  Status order(const char* command, const std::stop_token& stop) const {
-    ERNSTFALL_CHECK(lab_.run({command, "--domain", domain()}, stop));
-    return {};
-  }
   Status make_disk(const std::string& name, std::uint64_t bytes, const std::string& backing,
                    bool all_new, const std::stop_token& stop) const {
     ERNSTFALL_TRY(const bool there, lab_.has_file(name, stop));
@@ -285,11 +283,12 @@ Status end_libvirt_lab(const LabStore& store, const Topology& topology, bool pur
     ERNSTFALL_CHECK(LibvirtMachine(stateless, node).cut_power(Deadline::after(kAnswerMax)));
     if (purge) ERNSTFALL_CHECK(lab.undefine(node.name, {}));
   }
-  ERNSTFALL_TRY(const bool active, lab.lists({"net-list", "--uuid"}, lab.network(), {}));
-  if (active) ERNSTFALL_CHECK(lab.run({"net-destroy", "--network", lab.network()}, {}));
+  const std::string network = lab.network();
+  ERNSTFALL_CHECK(lab.order_if_listed({"net-list", "--uuid"}, network,
+                                      {"net-destroy", "--network", network}, {}));
   if (!purge) return {};
-  ERNSTFALL_TRY(const bool known, lab.lists({"net-list", "--all", "--uuid"}, lab.network(), {}));
-  if (known) ERNSTFALL_CHECK(lab.run({"net-undefine", "--network", lab.network()}, {}));
+  ERNSTFALL_CHECK(lab.order_if_listed({"net-list", "--all", "--uuid"}, network,
+                                      {"net-undefine", "--network", network}, {}));
   return lab.remove_pool({});
 }
 

@@ -35,9 +35,7 @@ std::string cache_mode(const fs::path& file) {
 Status make_disk(const fs::path& file, const Argv& backing, const std::string& size,
                  const std::stop_token& stop) {
   const std::string temporary = file.string() + ".new";
-  ProcessSpec spec;
-  spec.argv = {"qemu-img", "create", "-q", "-f", "qcow2"};
-  spec.argv.insert(spec.argv.end(), backing.begin(), backing.end());
+  ProcessSpec spec{with_more({"qemu-img", "create", "-q", "-f", "qcow2"}, backing)};
   spec.argv.push_back(temporary);
   if (!size.empty()) spec.argv.push_back(size);
   ERNSTFALL_CHECK(run_briefly(spec, stop));
@@ -61,8 +59,7 @@ class QemuMachine final : public Machine {
     if (process()) return {};
     ERNSTFALL_CHECK(spawn(false));
     // Wait for the monitor to answer: its socket appears before the disks are opened.
-    ERNSTFALL_CHECK(monitor(Deadline::after(std::chrono::seconds(30)), stop));
-    return {};
+    return order(nullptr, Deadline::after(std::chrono::seconds(30)), stop);
   }
 
   Status cut_power(Deadline deadline) override {
@@ -72,15 +69,16 @@ class QemuMachine final : public Machine {
   }
 
   Status freeze(Deadline deadline, const std::stop_token& stop) override {
-    return order("stop", deadline, stop);
+    return order({{"execute", "stop"}}, deadline, stop);
   }
   Status go_on(Deadline deadline, const std::stop_token& stop) override {
-    return order("cont", deadline, stop);
+    return order({{"execute", "cont"}}, deadline, stop);
   }
 
   Status save(Deadline deadline, const std::stop_token& stop) override {
-    ERNSTFALL_TRY(Qmp qmp, monitor(deadline, stop));
-    return qmp.human(fmt::format("savevm {}", kSnapshotTag), deadline, stop);
+    return order({{"execute", "human-monitor-command"},
+                  {"arguments", {{"command-line", fmt::format("savevm {}", kSnapshotTag)}}}},
+                 deadline, stop);
   }
 
   // Does not wait, so that all machines load their memory in parallel; go_on() waits.
@@ -90,12 +88,6 @@ class QemuMachine final : public Machine {
   static constexpr const char* kRoot = "root.qcow2";
   static constexpr const char* kData = "data.qcow2";
 
-  Status order(const std::string& command, Deadline deadline, const std::stop_token& stop) {
-    ERNSTFALL_TRY(Qmp qmp, monitor(deadline, stop));
-    ERNSTFALL_CHECK(qmp.execute(command, nlohmann::json::object(), deadline, stop));
-    return {};
-  }
-
   Status spawn(bool from_saved) {
     std::error_code ec;
     fs::remove(file("qmp"), ec);
@@ -103,11 +95,12 @@ class QemuMachine final : public Machine {
     return start_in_lab(store_, process_name(), arguments(from_saved), file("qemu.log"));
   }
 
-  // Waits for the monitor. If qemu has exited, the error quotes its output.
-  Result<Qmp> monitor(Deadline deadline, const std::stop_token& stop) const {
-    auto qmp = Qmp::connect(
-        file("qmp"), [&] { return process().has_value(); }, deadline, stop);
-    if (qmp || qmp.error().code == Errc::cancelled || process()) return qmp;
+  // If qemu has exited, the error quotes its output.
+  Status order(const nlohmann::json& request, Deadline deadline,
+               const std::stop_token& stop) const {
+    const auto alive = [this] { return process().has_value(); };
+    Status done = ask_monitor(file("qmp"), alive, request, deadline, stop);
+    if (done || done.error().code == Errc::cancelled || alive()) return done;
     const auto text = read_file(file("qemu.log"), 1U << 16U);
     return fail_at(Errc::unsupported, node_.name, "qemu ended: {}",
                    text && !trim(*text).empty() ? elide(trim(*text), 400) : "no output");

@@ -1,7 +1,12 @@
-// addresses: takes IP addresses, networks and URLs apart.
+// addresses: takes IP addresses, networks and URLs apart, and looks hosts up.
 #pragma once
 
+#include <sys/socket.h>
+
 #include <string>
+#include <vector>
+
+#include "harness/foundation/core/files.h"
 
 namespace ernstfall {
 
@@ -14,5 +19,21 @@ std::string broadcast_address(const std::string& network);
 
 // "https://cloud.example.org:8443/" gives "cloud.example.org". Empty if it is no URL.
 std::string host_of_url(const std::string& url);
+
+struct SocketAddress {
+  sockaddr_storage storage{};
+  socklen_t size = 0;
+
+  int family() const { return storage.ss_family; }
+  const sockaddr* get() const { return reinterpret_cast<const sockaddr*>(&storage); }
+  bool same_host(const SocketAddress& other) const;  // ports and scopes aside
+  std::string literal() const;
+  Fd tcp_socket() const;                         // that never blocks
+  int begin_connection(const Fd& socket) const;  // 0 if that has begun, else errno
+};
+
+// At least one address. May wait for a name server. Errc::unreachable.
+Result<std::vector<SocketAddress>> look_up_host(const std::string& host, int port);
+int take_socket_error(const Fd& socket);  // as errno; 0: there is none
 
 }  // namespace ernstfall

@@ -46,12 +46,7 @@ Result<std::string> Answers::text(const std::string& section) const {
 }
 
 Result<std::vector<std::string>> Answers::lines(const std::string& section) const {
-  return read_answer(*this, section, [](const std::string& text) {
-    std::vector<std::string> lines;
-    for (const std::string& line : split(text, '\n'))
-      if (const std::string_view some = trim(line); !some.empty()) lines.emplace_back(some);
-    return lines;
-  });
+  return read_answer(*this, section, filled_lines);
 }
 
 }  // namespace ernstfall

@@ -65,7 +65,7 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 std::string script_on_one_line(std::string_view script) {
   Argv lines;
   for (const std::string& line : split(script, '\n'))
-    if (!line.empty() && !line.starts_with('#')) lines.emplace_back(trim(line));
+    if (!line.empty() && !starts_with_any(line, {"#", ": script "})) lines.emplace_back(trim(line));
   return replace_all(join(lines, " "), " \\ ", " ");
 }
 
@@ -138,6 +138,13 @@ std::string elide(std::string_view text, std::size_t max_bytes) {
   std::size_t end = max_bytes;
   while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
   return std::string(text.substr(0, end)) + "…";
+}
+
+Argv filled_lines(std::string_view text) {
+  Argv lines;
+  for (const std::string& line : split(text, '\n'))
+    if (!trim(line).empty()) lines.emplace_back(trim(line));
+  return lines;
 }
 
 std::string with_last_line(std::string how, std::string_view said) {

@@ -11,6 +11,10 @@
 namespace ernstfall {
 
 using Argv = std::vector<std::string>;
+inline Argv with_more(Argv words, const Argv& more) {
+  words.insert(words.end(), more.begin(), more.end());
+  return words;
+}
 
 // One POSIX-shell command line that gives exactly `argv`. Everything that reaches a shell, here or
 // on a node, goes through this function and no other.
@@ -45,6 +49,7 @@ std::string mask_secret(std::string text,
 std::string on_one_line(std::string text);         // control characters become spaces
 // The bytes of the character that `text` begins with; 0 if that is not UTF-8.
 std::size_t utf8_length(std::string_view text);
+Argv filled_lines(std::string_view text);  // each trimmed, and none empty
 // The columns that a terminal needs for it.
 std::size_t display_width(std::string_view text);
 // First `max_bytes` of `text`, cut at a UTF-8 boundary, with "…" when something was cut.

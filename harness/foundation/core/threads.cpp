@@ -59,14 +59,23 @@ void Thread::join() {
   ended_.reset();
 }
 
-void Thread::end() {
+void Thread::stop() {
   request_stop();
   join();
 }
 
+Result<Thread> start_thread(std::string_view purpose,
+                            std::function<void(const std::stop_token&)> work) {
+  try {
+    return Thread(std::move(work));
+  } catch (const std::system_error& error) {
+    return fail(Errc::io, "no thread {}: {}", purpose, error.what());
+  }
+}
+
 Thread& Thread::operator=(Thread&& other) noexcept {
   if (this == &other) return *this;
-  end();
+  stop();
   stop_ = std::move(other.stop_);
   real_ = std::move(other.real_);
   ended_ = std::move(other.ended_);

@@ -14,6 +14,7 @@
 #include <type_traits>
 
 #include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/result.h"
 
 namespace ernstfall {
 
@@ -68,20 +69,24 @@ class Thread {
   }
   Thread(Thread&&) noexcept = default;
   Thread& operator=(Thread&& other) noexcept;
-  ~Thread() { end(); }
+  ~Thread() { stop(); }
 
   bool joinable() const { return real_.joinable() || ended_ != nullptr; }
   void request_stop() { stop_.request_stop(); }
   void join();
+  void stop();  // both
 
  private:
   void start(std::function<void(const std::stop_token&)> work);
-  void end();
 
   std::stop_source stop_{std::nostopstate};
   std::thread real_;
   std::shared_ptr<bool> ended_;  // in a simulation
 };
+
+// For a thread that may be one too many for this machine. `purpose`: "for the schedule".
+Result<Thread> start_thread(std::string_view purpose,
+                            std::function<void(const std::stop_token&)> work);
 
 // A value that another thread works out. The destructor waits for it.
 template <typename Value>

@@ -1,9 +1,11 @@
 // history_reader: reads segments up to the last whole record.
 #include <algorithm>
+#include <array>
 #include <cstring>
 
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/hash.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/history/codec.h"
 #include "harness/foundation/history/segment.h"
 
@@ -64,55 +66,19 @@ std::string read_segment(History& history, std::string_view bytes, bool is_first
 }  // namespace
 
 std::string_view outcome_name(Outcome outcome) {
-  switch (outcome) {
-    case Outcome::ok:
-      return "ok";
-    case Outcome::degraded:
-      return "degraded";
-    case Outcome::failed:
-      return "failed";
-    case Outcome::timeout:
-      return "timeout";
-    case Outcome::missed:
-      return "missed";
-    case Outcome::indeterminate:
-      return "indeterminate";
-    case Outcome::held_back:
-      return "held-back";
-  }
-  return "missed";
+  constexpr std::array kNames{"ok",     "degraded",      "failed",   "timeout",
+                              "missed", "indeterminate", "held-back"};
+  return kNames.at(static_cast<std::size_t>(outcome));
 }
 
 std::string_view ledger_step_name(LedgerStep step) {
-  switch (step) {
-    case LedgerStep::invoked:
-      return "invoked";
-    case LedgerStep::acknowledged:
-      return "acknowledged";
-    case LedgerStep::refused:
-      return "refused";
-    case LedgerStep::indeterminate:
-      return "indeterminate";
-    case LedgerStep::found:
-      return "found";
-    case LedgerStep::lost:
-      return "lost";
-    case LedgerStep::unreadable:
-      return "unreadable";
-    case LedgerStep::stuck:
-      return "stuck";
-    case LedgerStep::empty:
-      return "empty";
-    case LedgerStep::wrong:
-      return "wrong";
-  }
-  return "wrong";
+  constexpr std::array kNames{"invoked", "acknowledged", "refused", "indeterminate", "found",
+                              "lost",    "unreadable",   "stuck",   "wrong",         "empty"};
+  return kNames.at(static_cast<std::size_t>(step));
 }
 
 const Source* History::find_source(std::string_view name) const {
-  for (const Source& source : sources)
-    if (source.name == name) return &source;
-  return nullptr;
+  return find_by(sources, &Source::name, name);
 }
 
 Result<History> read_history(const std::filesystem::path& folder) {

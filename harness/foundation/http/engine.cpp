@@ -8,7 +8,6 @@
 
 #include <memory>
 #include <optional>
-#include <system_error>
 #include <unordered_map>
 #include <utility>
 
@@ -41,11 +40,8 @@ class MultiEngine final : public HttpEngine {
   }
 
   Status start_thread() {
-    try {
-      thread_ = Thread([this] { run(); });
-    } catch (const std::system_error& error) {
-      return fail(Errc::io, "no thread for HTTP: {}", error.what());
-    }
+    ERNSTFALL_TRY(thread_,
+                  ernstfall::start_thread("for HTTP", [this](const std::stop_token&) { run(); }));
     return {};
   }
 

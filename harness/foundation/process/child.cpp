@@ -2,7 +2,9 @@
 #include "harness/foundation/process/child.h"
 
 #include <poll.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include <csignal>
 #include <utility>
@@ -13,52 +15,40 @@ namespace {
 // A process in uninterruptible sleep does not even die of SIGKILL; we do not hang with it.
 constexpr int kReapTimeoutMs = 2000;
 
-ProcessResult from_siginfo(const siginfo_t& info) {
+std::optional<ProcessResult> wait_for_exit(int pid, int options) {
+  siginfo_t info{};
+  if (::waitid(P_PID, static_cast<id_t>(pid), &info, WEXITED | options) != 0 || info.si_pid == 0)
+    return std::nullopt;
   ProcessResult result;
-  if (info.si_code == CLD_EXITED)
-    result.exit_code = info.si_status;
-  else
-    result.signal = info.si_status;
+  (info.si_code == CLD_EXITED ? result.exit_code : result.signal) = info.si_status;
   return result;
 }
 
 }  // namespace
 
-Result<Child> Child::start(const ProcessSpec& spec) {
-  ERNSTFALL_TRY(Spawned spawned, spawn_attached(spec));
-  return Child(std::move(spawned));
-}
-
-Child::Child(Child&& other) noexcept : spawned_(std::move(other.spawned_)) {
-  other.spawned_.pid = -1;
-}
+Child::Child(int pid, Pipes pipes)
+    : pid_(pid),
+      exit_fd_(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0))),
+      pipes_(std::move(pipes)) {}
 
 Child::~Child() {
-  if (spawned_.pid <= 0) return;
+  if (pid_ <= 0) return;
   kill_group();
   pollfd entry{exit_fd(), POLLIN, 0};
   ::poll(&entry, 1, kReapTimeoutMs);
-  ::waitpid(spawned_.pid, nullptr, WNOHANG);
+  ::waitpid(pid_, nullptr, WNOHANG);
 }
 
 void Child::kill_group() const {
-  if (spawned_.pid > 0) ::kill(-spawned_.pid, SIGKILL);
+  if (pid_ > 0) ::kill(-pid_, SIGKILL);
 }
 
-bool Child::peek_exit(ProcessResult& result) const {
-  siginfo_t info{};
-  if (::waitid(P_PID, static_cast<id_t>(spawned_.pid), &info, WEXITED | WNOHANG | WNOWAIT) != 0 ||
-      info.si_pid == 0)
-    return false;
-  result = from_siginfo(info);
-  return true;
+std::optional<ProcessResult> Child::peek_exit() const {
+  return wait_for_exit(pid_, WNOHANG | WNOWAIT);
 }
 
 ProcessResult Child::reap() {
-  siginfo_t info{};
-  ::waitid(P_PID, static_cast<id_t>(spawned_.pid), &info, WEXITED);
-  spawned_.pid = -1;
-  return from_siginfo(info);
+  return wait_for_exit(std::exchange(pid_, -1), 0).value_or(ProcessResult());
 }
 
 }  // namespace ernstfall

@@ -19,7 +19,7 @@ constexpr Nanos kWriteTimeout = std::chrono::seconds(10);
 
 class PipedProcess final : public LocalProcess {
  public:
-  PipedProcess(const ProcessSpec& spec, Child child)
+  PipedProcess(const ProcessSpec& spec, std::unique_ptr<Child> child)
       : name_(spec.argv.front()),
         max_output_bytes_(spec.max_output_bytes),
         fed_(!spec.stdin_text.empty()),
@@ -28,14 +28,7 @@ class PipedProcess final : public LocalProcess {
         helper_([this, text = spec.stdin_text](const std::stop_token& stop) { help(stop, text); }) {
   }
 
-  // The helper uses the pipes: it ends before the child is killed and they are closed.
-  ~PipedProcess() override {
-    helper_.request_stop();
-    helper_.join();
-  }
-
-  int pid() const override { return child_.pid(); }
-  void kill_group() override { child_.kill_group(); }
+  int pid() const override { return child_->pid(); }
 
   Result<std::optional<std::string>> next_line(Deadline deadline,
                                                const std::stop_token& stop) override {
@@ -45,19 +38,18 @@ class PipedProcess final : public LocalProcess {
       if (auto line = take_line()) return line;
       if (buffer_.size() > kMaxLineBytes)
         return fail_at(Errc::protocol, name_, "a line of more than {} bytes", kMaxLineBytes);
-      if (!child_.pipes().out.valid()) return std::nullopt;
+      if (!child_->pipes().out.valid()) return std::nullopt;
       if (stop.stop_requested()) return fail_at(Errc::cancelled, name_, "cancelled");
       // The child's end, not the pipe's, is the end: a grandchild may hold the pipe.
-      ProcessResult ignored;
-      const bool exited = child_.peek_exit(ignored);
-      if (!read_out() && exited) child_.pipes().out.reset();
-      if (exited || !child_.pipes().out.valid() || buffer_has_line()) {
+      const bool exited = child_->peek_exit().has_value();
+      if (!read_out() && exited) child_->pipes().out.reset();
+      if (exited || !child_->pipes().out.valid() || buffer_has_line()) {
         finish_last_line();
         continue;
       }
       if (deadline.expired()) return fail_at(Errc::timeout, name_, "no line until the deadline");
-      std::array<pollfd, 3> entries{{{child_.pipes().out.get(), POLLIN, 0},
-                                     {child_.exit_fd(), POLLIN, 0},
+      std::array<pollfd, 3> entries{{{child_->pipes().out.get(), POLLIN, 0},
+                                     {child_->exit_fd(), POLLIN, 0},
                                      {stop_fd.get(), POLLIN, 0}}};
       ::poll(entries.data(), entries.size(), deadline.remaining_ms());
     }
@@ -66,9 +58,9 @@ class PipedProcess final : public LocalProcess {
   Status write(std::string_view text) override {
     if (fed_) return fail_at(Errc::internal, name_, "its input is stdin_text and nothing else");
     const std::lock_guard lock(write_mutex_);
-    Fd& in = child_.pipes().in;
+    Fd& in = child_->pipes().in;
     const Deadline deadline = Deadline::after(kWriteTimeout);
-    while (write_available(in, text) == PipeState::open && !text.empty()) {
+    while (write_available(in, text) && !text.empty()) {
       if (deadline.expired()) return fail_at(Errc::timeout, name_, "does not read its input");
       pollfd entry{in.get(), POLLOUT, 0};
       ::poll(&entry, 1, deadline.remaining_ms());
@@ -79,25 +71,26 @@ class PipedProcess final : public LocalProcess {
 
   void close_input() override {
     const std::lock_guard lock(write_mutex_);
-    if (!fed_) child_.pipes().in.reset();
+    if (!fed_) child_->pipes().in.reset();
   }
 
   Result<ProcessResult> wait(Deadline deadline, const std::stop_token& stop) override {
     const StopFd stop_fd(stop);
     CappedText out(max_output_bytes_);
-    ProcessResult result;
-    while (!child_.peek_exit(result)) {
+    std::optional<ProcessResult> ended;
+    while (!(ended = child_->peek_exit())) {
       if (stop.stop_requested()) return fail_at(Errc::cancelled, name_, "cancelled");
       if (deadline.expired()) return fail_at(Errc::timeout, name_, "still runs at the deadline");
-      std::array<pollfd, 3> entries{{{child_.exit_fd(), POLLIN, 0},
+      std::array<pollfd, 3> entries{{{child_->exit_fd(), POLLIN, 0},
                                      {stop_fd.get(), POLLIN, 0},
-                                     {child_.pipes().out.get(), POLLIN, 0}}};
+                                     {child_->pipes().out.get(), POLLIN, 0}}};
       ::poll(entries.data(), entries.size(), deadline.remaining_ms());
       if (entries[2].revents != 0) collect(out);
     }
     collect(out);
+    ProcessResult result = *ended;
     const std::lock_guard lock(err_mutex_);
-    read_available(child_.pipes().err, err_);
+    read_available(child_->pipes().err, err_);
     result.truncated = out.truncated() || err_.truncated();
     result.out = out.take();
     result.err = err_.text();
@@ -114,22 +107,22 @@ class PipedProcess final : public LocalProcess {
       int err_fd = -1;
       {
         const std::lock_guard lock(err_mutex_);
-        err_fd = child_.pipes().err.get();
+        err_fd = child_->pipes().err.get();
       }
       if (!feeding && err_fd < 0) return;
       std::array<pollfd, 3> entries{{{stop_fd.get(), POLLIN, 0},
-                                     {feeding ? child_.pipes().in.get() : -1, POLLOUT, 0},
+                                     {feeding ? child_->pipes().in.get() : -1, POLLOUT, 0},
                                      {err_fd, POLLIN, 0}}};
       if (::poll(entries.data(), entries.size(), -1) < 0 && errno != EINTR) return;
       if (entries[1].revents != 0) {
-        if (write_available(child_.pipes().in, input) == PipeState::closed || input.empty()) {
-          child_.pipes().in.reset();
+        if (!write_available(child_->pipes().in, input) || input.empty()) {
+          child_->pipes().in.reset();
           feeding = false;
         }
       }
       if (entries[2].revents != 0) {
         const std::lock_guard lock(err_mutex_);
-        read_available(child_.pipes().err, err_);
+        read_available(child_->pipes().err, err_);
       }
     }
   }
@@ -137,7 +130,7 @@ class PipedProcess final : public LocalProcess {
   // True when something was read.
   bool read_out() {
     CappedText text(kReadAtOnce);
-    read_available(child_.pipes().out, text, 1);
+    read_available(child_->pipes().out, text, 1);
     if (text.text().empty()) return false;
     buffer_ += text.text();
     return true;
@@ -147,14 +140,14 @@ class PipedProcess final : public LocalProcess {
     out.append(buffer_.substr(consumed_));
     buffer_.clear();
     consumed_ = 0;
-    read_available(child_.pipes().out, out);
+    read_available(child_->pipes().out, out);
   }
 
   bool buffer_has_line() const { return buffer_.find('\n', consumed_) != std::string::npos; }
 
   // Output that ends without a newline is a line too.
   void finish_last_line() {
-    if (!child_.pipes().out.valid() && consumed_ < buffer_.size() && buffer_.back() != '\n')
+    if (!child_->pipes().out.valid() && consumed_ < buffer_.size() && buffer_.back() != '\n')
       buffer_ += '\n';
   }
 
@@ -178,14 +171,14 @@ class PipedProcess final : public LocalProcess {
   std::mutex write_mutex_;  // one write() at a time
   std::mutex err_mutex_;    // err_ and pipes().err
   CappedText err_;
-  Child child_;
-  std::jthread helper_;
+  const std::unique_ptr<Child> child_;
+  std::jthread helper_;  // last: it ends before the child is killed and its pipes are closed
 };
 
 }  // namespace
 
 Result<std::unique_ptr<LocalProcess>> LocalProcess::start(const ProcessSpec& spec) {
-  ERNSTFALL_TRY(Child child, Child::start(spec));
+  ERNSTFALL_TRY(auto child, Child::start(spec));
   return std::make_unique<PipedProcess>(spec, std::move(child));
 }
 

@@ -42,7 +42,7 @@ void CappedText::append(std::string_view bytes) {
   text_.append(bytes.substr(0, room));
 }
 
-PipeState read_available(Fd& fd, CappedText& into, std::size_t max_bytes) {
+void read_available(Fd& fd, CappedText& into, std::size_t max_bytes) {
   std::array<char, 65536> buffer;  // NOLINT: not initialised on purpose, read() fills it
   std::size_t total = 0;
   while (fd.valid() && total < max_bytes) {
@@ -50,31 +50,25 @@ PipeState read_available(Fd& fd, CappedText& into, std::size_t max_bytes) {
     if (got > 0) {
       total += static_cast<std::size_t>(got);
       into.append({buffer.data(), static_cast<std::size_t>(got)});
-    } else if (got < 0 && errno == EINTR) {
-      continue;
     } else if (got < 0 && errno == EAGAIN) {
-      return PipeState::open;
-    } else {
+      return;
+    } else if (got == 0 || errno != EINTR) {
       fd.reset();
     }
   }
-  return fd.valid() ? PipeState::open : PipeState::closed;
 }
 
-PipeState write_available(Fd& fd, std::string_view& rest) {
+bool write_available(Fd& fd, std::string_view& rest) {
   while (fd.valid() && !rest.empty()) {
     const ssize_t put = write_without_sigpipe(fd.get(), rest);
-    if (put >= 0) {
+    if (put >= 0)
       rest.remove_prefix(static_cast<std::size_t>(put));
-    } else if (errno == EINTR) {
-      continue;
-    } else if (errno == EAGAIN) {
-      return PipeState::open;
-    } else {
+    else if (errno == EAGAIN)
+      break;
+    else if (errno != EINTR)
       fd.reset();
-    }
   }
-  return fd.valid() ? PipeState::open : PipeState::closed;
+  return fd.valid();
 }
 
 }  // namespace ernstfall

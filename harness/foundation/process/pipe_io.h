@@ -23,12 +23,10 @@ class CappedText {
   std::string text_;
 };
 
-enum class PipeState { open, closed };
+// Reads the available data, at most `max_bytes`. At end of file, resets `fd`.
+void read_available(Fd& fd, CappedText& into, std::size_t max_bytes = 1U << 20U);
 
-// Reads the available data, at most `max_bytes`. At end of file, resets `fd` and returns closed.
-PipeState read_available(Fd& fd, CappedText& into, std::size_t max_bytes = 1U << 20U);
-
-// Writes what fits now and removes it from `rest`. A reader that is gone is `closed`, not SIGPIPE.
-PipeState write_available(Fd& fd, std::string_view& rest);
+// Writes what fits now and removes it from `rest`. False, and no SIGPIPE, if the reader is gone.
+bool write_available(Fd& fd, std::string_view& rest);
 
 }  // namespace ernstfall

@@ -50,14 +50,14 @@ Result<ProcessResult> run_process_watched(const ProcessSpec& spec, const OutputW
   // A program that only begins has done its work before it could be killed.
   if (stop.stop_requested())
     return fail_at(Errc::cancelled, spec.argv.front(), "cancelled before it was started");
-  ERNSTFALL_TRY(Child child, Child::start(spec));
+  ERNSTFALL_TRY(const auto child, Child::start(spec));
   const StopFd stop_fd(stop);
   std::string_view input = spec.stdin_text;
-  Pipes& pipes = child.pipes();
+  Pipes& pipes = child->pipes();
   while (true) {
     if (input.empty()) pipes.in.reset();
     // poll(2) ignores an entry whose descriptor is -1.
-    std::array<pollfd, 5> entries{{{child.exit_fd(), POLLIN, 0},
+    std::array<pollfd, 5> entries{{{child->exit_fd(), POLLIN, 0},
                                    {stop_fd.get(), POLLIN, 0},
                                    {pipes.in.get(), POLLOUT, 0},
                                    {pipes.out.get(), POLLIN, 0},
@@ -66,15 +66,14 @@ Result<ProcessResult> run_process_watched(const ProcessSpec& spec, const OutputW
       return tl::unexpected(errno_error(spec.argv.front(), "cannot wait for the process"));
     if (entries[0].revents != 0) {
       drain(pipes, watcher);
-      if (spec.ends_its_children) child.kill_group();
-      return child.reap();
+      if (spec.ends_its_children) child->kill_group();
+      return child->reap();
     }
     if (stop.stop_requested())
       return fail_at(Errc::cancelled, spec.argv.front(), "cancelled, and killed");
     if (deadline.expired())
       return fail_at(Errc::timeout, spec.argv.front(), "not finished at its deadline, and killed");
-    if (entries[2].revents != 0 && write_available(pipes.in, input) == PipeState::closed)
-      input = {};
+    if (entries[2].revents != 0 && !write_available(pipes.in, input)) input = {};
     if ((entries[3].revents != 0 && pass_on(pipes.out, false, watcher)) ||
         (entries[4].revents != 0 && pass_on(pipes.err, true, watcher)))
       return killed_result();

@@ -83,7 +83,6 @@ class LocalProcess {
   virtual void close_input() = 0;
   // Waits for the exit; `out` is what next_line() did not take, within max_output_bytes.
   virtual Result<ProcessResult> wait(Deadline deadline, const std::stop_token& stop) = 0;
-  virtual void kill_group() = 0;
 };
 
 // What a thread enters (a namespace) its earlier siblings do not: ends the thread that starts

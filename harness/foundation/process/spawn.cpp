@@ -1,23 +1,20 @@
 // spawn: the one file that uses Boost.Process (v2): launching, attached with pipes or detached.
-#include "harness/foundation/process/spawn.h"
-
 #include <fcntl.h>
 #include <linux/close_range.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <sys/stat.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/packaged_task.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/asio/thread_pool.hpp>
 #include <boost/process/v2/posix/default_launcher.hpp>
 #include <boost/process/v2/process.hpp>
-#include <condition_variable>
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
-#include <deque>
 #include <exception>
 #include <filesystem>
 #include <future>
@@ -26,8 +23,12 @@
 #include <mutex>
 #include <thread>
 
+#include "harness/foundation/process/child.h"
+
 #ifdef __SANITIZE_ADDRESS__
 #include <boost/process/v2/posix/vfork_launcher.hpp>
+
+#include "harness/foundation/core/installed.h"
 #endif
 
 namespace ernstfall {
@@ -134,63 +135,35 @@ Result<int> launch(const ProcessSpec& spec, const ChildSetup& setup) {
 // process starts every attached child.
 class Launcher {
  public:
-  static Launcher& instance() {
-    Slot& slot = the_slot();
-    const std::lock_guard lock(slot.mutex);
-    if (slot.owner != ::getpid()) [[maybe_unused]]
-      Launcher* lost = slot.launcher.release();  // fork took its thread away
-    if (!slot.launcher) slot.launcher = std::make_unique<Launcher>();
-    slot.owner = ::getpid();
-    return *slot.launcher;
-  }
-  // Its thread is gone afterwards; the next start makes another.
-  static void retire() {
-    Slot& slot = the_slot();
-    const std::lock_guard lock(slot.mutex);
-    if (slot.owner == ::getpid()) slot.launcher.reset();
+  std::future<Result<int>> start(const ProcessSpec& spec, const ChildSetup& setup) {
+    const std::lock_guard lock(mutex_);
+    if (std::exchange(owner_, ::getpid()) != ::getpid())
+      std::ignore = thread_.release();  // fork took it
+    if (!thread_) thread_ = std::make_unique<boost::asio::thread_pool>(1);
+    return boost::asio::post(*thread_, std::packaged_task<Result<int>()>([&] {
+      sigset_t all;  // signals are for the threads of the application
+      ::sigfillset(&all);
+      ::pthread_sigmask(SIG_SETMASK, &all, nullptr);
+      return launch(spec, setup);
+    }));
   }
 
-  Result<int> start(const ProcessSpec& spec, const ChildSetup& setup) {
-    std::packaged_task<Result<int>()> task([&] { return launch(spec, setup); });
-    std::future<Result<int>> result = task.get_future();
-    {
-      const std::lock_guard lock(mutex_);
-      tasks_.push_back(std::move(task));
-    }
-    wake_.notify_one();
-    return result.get();
+  // Its thread is gone afterwards; the next start makes another.
+  void retire() {
+    const std::lock_guard lock(mutex_);
+    if (owner_ == ::getpid()) thread_.reset();
   }
 
  private:
-  struct Slot {
-    std::mutex mutex;
-    std::unique_ptr<Launcher> launcher;
-    pid_t owner = -1;
-  };
-  static Slot& the_slot() {
-    static Slot slot;
-    return slot;
-  }
-
-  void run(const std::stop_token& stop) {
-    sigset_t all;  // signals are for the threads of the application
-    ::sigfillset(&all);
-    ::pthread_sigmask(SIG_SETMASK, &all, nullptr);
-    while (true) {
-      std::unique_lock lock(mutex_);
-      if (!wake_.wait(lock, stop, [this] { return !tasks_.empty(); })) return;
-      std::packaged_task<Result<int>()> task = std::move(tasks_.front());
-      tasks_.pop_front();
-      lock.unlock();
-      task();
-    }
-  }
-
   std::mutex mutex_;
-  std::condition_variable_any wake_;
-  std::deque<std::packaged_task<Result<int>()>> tasks_;  // one per waiting caller
-  std::jthread thread_{[this](const std::stop_token& stop) { run(stop); }};
+  std::unique_ptr<boost::asio::thread_pool> thread_;
+  pid_t owner_ = -1;
 };
+
+Launcher& attached_launcher() {
+  static Launcher one;
+  return one;
+}
 
 // Descriptors 0 to 2 would be overwritten by the child's dup2.
 Fd above_stdio(int fd) {
@@ -219,43 +192,35 @@ const char* folder_or_null(const ProcessSpec& spec) {
 }  // namespace
 
 Result<std::string> find_program(const std::string& name) {
-  const auto runnable = [](const std::string& path) {
-    struct stat info {};
-    return ::stat(path.c_str(), &info) == 0 && S_ISREG(info.st_mode) &&
-           ::access(path.c_str(), X_OK) == 0;
-  };
-  if (name.find('/') != std::string::npos) {
-    if (runnable(name)) return name;
-    return fail_at(Errc::io, name, "{}",
-                   ::access(name.c_str(), F_OK) == 0 ? "it cannot be executed" : "no such program");
+  if (name.find('/') == std::string::npos) {
+    if (const std::string found = find_program_file(name); !found.empty()) return found;
+    return fail_at(Errc::io, name, "no such program in PATH");
   }
-  const char* path = std::getenv("PATH");
-  for (const std::string& folder :
-       split(path != nullptr ? path : "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin", ':')) {
-    const std::string candidate = (folder.empty() ? "." : folder) + "/" + name;
-    if (runnable(candidate)) return candidate;
-  }
-  return fail_at(Errc::io, name, "no such program in PATH");
+  if (std::error_code ec;
+      std::filesystem::is_regular_file(name, ec) && ::access(name.c_str(), X_OK) == 0)
+    return name;
+  return fail_at(Errc::io, name, "{}",
+                 file_exists(name) ? "it cannot be executed" : "no such program");
 }
 
-Result<Spawned> spawn_attached(const ProcessSpec& spec) {
+Result<std::unique_ptr<Child>> Child::start(const ProcessSpec& spec) {
   ERNSTFALL_TRY(PipePair in, make_pipe());
   ERNSTFALL_TRY(PipePair out, make_pipe());
   ERNSTFALL_TRY(PipePair err, make_pipe());
   const ChildSetup setup{in.read.get(), out.write.get(), err.write.get(),
                          false,         ::getpid(),      folder_or_null(spec)};
-  ERNSTFALL_TRY(const int pid, Launcher::instance().start(spec, setup));
-  Spawned spawned{pid, Fd(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0))),
-                  Pipes{std::move(in.write), std::move(out.read), std::move(err.read)}};
-  for (const Fd* fd : {&spawned.pipes.in, &spawned.pipes.out, &spawned.pipes.err})
+  for (const Fd* fd : {&in.write, &out.read, &err.read})
     ::fcntl(fd->get(), F_SETFL, ::fcntl(fd->get(), F_GETFL) | O_NONBLOCK);
-  if (!spawned.exit_fd.valid())
+  ERNSTFALL_TRY(const int pid, attached_launcher().start(spec, setup).get());
+  auto child = std::make_unique<Child>(
+      pid, Pipes{std::move(in.write), std::move(out.read), std::move(err.read)});
+  if (child->exit_fd() < 0)
     return tl::unexpected(errno_error(spec.argv.front(), "cannot watch the process"));
-  return spawned;
+  return child;
 }
 
 Status return_to_one_thread() {
-  Launcher::retire();
+  attached_launcher().retire();
   // A thread that was joined may be listed for a moment longer.
   const Deadline deadline = Deadline::after(std::chrono::seconds(2));
   while (true) {

@@ -3,22 +3,22 @@
 
 #include <utility>
 
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/process/tool.h"
 
 namespace ernstfall {
 
-Virsh::Virsh(std::string uri) : uri_(std::move(uri)), connection_(uri_) {
+Virsh::Virsh(const std::string& uri) : connection_(uri) {
   // Else ssh would ask for a password at our terminal, and wait.
-  const bool over_ssh = uri_.substr(0, uri_.find("://")).find("+ssh") != std::string::npos;
-  if (over_ssh && uri_.find("no_tty=") == std::string::npos)
-    connection_ += std::string(uri_.find('?') == std::string::npos ? "?" : "&") + "no_tty=1";
+  const bool over_ssh = uri.substr(0, uri.find("://")).find("+ssh") != std::string::npos;
+  if (over_ssh && uri.find("no_tty=") == std::string::npos)
+    connection_ += std::string(uri.find('?') == std::string::npos ? "?" : "&") + "no_tty=1";
 }
 
 Result<std::string> Virsh::run(const Argv& command, Deadline deadline,
                                const std::stop_token& stop) const {
-  Argv argv{"virsh", "--connect", connection_, "--quiet"};
-  argv.insert(argv.end(), command.begin(), command.end());
-  auto result = run_tool(argv, {}, "libvirt-clients", deadline, stop);
+  auto result = run_tool(with_more({"virsh", "--connect", connection_, "--quiet"}, command), {},
+                         "libvirt-clients", deadline, stop);
   if (!result && result.error().code == Errc::timeout)
     return fail(Errc::timeout, "{} (virsh {})", result.error().what, command.front());
   ERNSTFALL_CHECK(result);

@@ -10,9 +10,8 @@ namespace ernstfall {
 class Virsh {
  public:
   // As `virsh --connect` takes it: qemu:///system, qemu+ssh://root@host.example/system.
-  explicit Virsh(std::string uri);
+  explicit Virsh(const std::string& uri);
 
-  const std::string& uri() const { return uri_; }
   // What the command printed. Errc::usage: there is no such domain.
   Result<std::string> run(const Argv& command, Deadline deadline,
                           const std::stop_token& stop) const;
@@ -21,7 +20,6 @@ class Virsh {
                      const std::stop_token& stop) const;
 
  private:
-  std::string uri_;
   std::string connection_;
 };
 

@@ -34,10 +34,6 @@ class EitherRemote final : public Remote {
     return libssh2_->knock(deadline, stop);
   }
 
-  Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {
-    return ssh_connection(*this, deadline, stop);
-  }
-
  private:
   static bool refused(const Error& error) {
     return error.code == Errc::host_key || error.code == Errc::auth ||

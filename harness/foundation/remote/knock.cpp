@@ -1,14 +1,13 @@
 // knock: one TCP connection to each address of a host. Nothing is sent on it.
 #include "harness/foundation/remote/knock.h"
 
-#include <netdb.h>
 #include <poll.h>
-#include <sys/socket.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <vector>
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/parallel.h"
 
@@ -23,16 +22,12 @@ bool socket_gets(const Fd& socket, short events, Deadline deadline, const std::s
   return true;
 }
 
-SignOfLife knock_at_address(const addrinfo& address, Deadline deadline,
+SignOfLife knock_at_address(const SocketAddress& address, Deadline deadline,
                             const std::stop_token& stop) {
-  const Fd socket(::socket(address.ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!socket.valid()) return SignOfLife::unknown;
-  int error = ::connect(socket.get(), address.ai_addr, address.ai_addrlen) == 0 ? 0 : errno;
-  if (error == EINPROGRESS) {
-    if (!socket_gets(socket, POLLOUT, deadline, stop)) return SignOfLife::none;
-    socklen_t size = sizeof error;
-    ::getsockopt(socket.get(), SOL_SOCKET, SO_ERROR, &error, &size);
-  }
+  const Fd socket = address.tcp_socket();
+  int error = address.begin_connection(socket);
+  if (error == 0 && !socket_gets(socket, POLLOUT, deadline, stop)) return SignOfLife::none;
+  if (error == 0) error = take_socket_error(socket);
   if (error == EHOSTUNREACH || error == ETIMEDOUT) return SignOfLife::none;
   if (error == ECONNREFUSED || error == ECONNRESET) return SignOfLife::port;
   if (error != 0) return SignOfLife::unknown;
@@ -46,19 +41,11 @@ SignOfLife knock_at_address(const addrinfo& address, Deadline deadline,
 
 SignOfLife knock_at(const std::string& host, int port, Deadline deadline,
                     const std::stop_token& stop) {
-  addrinfo hints{};
-  hints.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  if (::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &hints, &found) != 0)
-    return SignOfLife::unknown;
-  std::vector<addrinfo> addresses;
-  for (const addrinfo* entry = found; entry != nullptr; entry = entry->ai_next)
-    addresses.push_back(*entry);
-  const std::vector<SignOfLife> signs = in_parallel(addresses, [&](const addrinfo& address) {
+  const auto addresses = look_up_host(host, port);
+  if (!addresses) return SignOfLife::unknown;
+  return std::ranges::max(in_parallel(*addresses, [&](const SocketAddress& address) {
     return knock_at_address(address, deadline, stop);
-  });
-  ::freeaddrinfo(found);
-  return std::ranges::max(signs);
+  }));
 }
 
 }  // namespace ernstfall

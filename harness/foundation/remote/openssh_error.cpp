@@ -27,10 +27,8 @@ constexpr std::array<Pattern, 8> kPatterns{
 
 // Its messages without the frame of at signs around some.
 std::vector<std::string> messages_in(std::string_view text) {
-  std::vector<std::string> messages;
-  for (const std::string& line : split(text, '\n'))
-    if (const std::string_view message = trim(line); !message.empty() && message.front() != '@')
-      messages.emplace_back(message);
+  Argv messages = filled_lines(text);
+  std::erase_if(messages, [](const std::string& line) { return line.starts_with('@'); });
   return messages;
 }
 

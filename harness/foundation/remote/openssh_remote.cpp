@@ -159,10 +159,6 @@ class OpensshRemote final : public Remote {
     return knock_at(client_->access().host, client_->access().port, deadline, stop);
   }
 
-  Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {
-    return ssh_connection(*this, deadline, stop);
-  }
-
  private:
   tl::unexpected<Error> failed_to_run(Error error) const {
     error.where = client_->node_name();

@@ -124,20 +124,16 @@ std::string RemoteCommand::name() const {
 
 Result<ExecResult> exec_script(Remote& remote, std::string_view script, const Argv& args,
                                Deadline deadline, const std::stop_token& stop) {
-  RemoteCommand command;
-  command.argv = {"sh", "-s", "--"};
-  command.argv.insert(command.argv.end(), args.begin(), args.end());
-  command.stdin_text = script;
-  command.max_output_bytes = 1U << 16U;
-  return remote.exec(command, deadline, stop);
+  return remote.exec({with_more({"sh", "-s", "--"}, args), std::string(script), 1U << 16U},
+                     deadline, stop);
 }
 
-Result<ControlPath> ssh_connection(Remote& remote, Deadline deadline, const std::stop_token& stop) {
+Result<ControlPath> Remote::control_path(Deadline deadline, const std::stop_token& stop) {
   ERNSTFALL_TRY(const std::string text,
-                exec_ok(remote, {"sh", "-c", R"(printf %s "$SSH_CONNECTION")"}, deadline, stop));
+                exec_ok(*this, {"sh", "-c", R"(printf %s "$SSH_CONNECTION")"}, deadline, stop));
   const std::vector<std::string> words = split(text, ' ');  // our address, port; the node's, port
   if (words.size() != 4)
-    return fail_at(Errc::unsupported, remote.describe(), "the node sets no SSH_CONNECTION");
+    return fail_at(Errc::unsupported, describe(), "the node sets no SSH_CONNECTION");
   return ControlPath{words[0], parse_number<int>(trim(words[3])).value_or(0)};
 }
 

@@ -118,8 +118,8 @@ class Remote {
                                                      const std::stop_token& stop) = 0;
   // "root@10.77.0.11:22 (libssh2)"
   virtual std::string describe() const = 0;
-  // Errc::unsupported where there is none.
-  virtual Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) = 0;
+  // What $SSH_CONNECTION says. Errc::unsupported where there is none.
+  virtual Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop);
   // Tries its SSH port on a new connection.
   virtual SignOfLife knock(Deadline, const std::stop_token&) { return SignOfLife::unknown; }
 };

@@ -2,11 +2,11 @@
 #include "harness/foundation/remote/remote_script.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstring>
 #include <random>
 
 #include "embedded/remote.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/remote/sudo.h"
 
 namespace ernstfall {
@@ -29,9 +29,7 @@ std::string line_for_any_shell(std::string_view script, const Argv& args) {
     return word.find_first_of("!\\\n") != std::string::npos;
   });
   if (is_plain) {
-    Argv line{"sh", "-c", std::string(script), "sh"};
-    line.insert(line.end(), args.begin(), args.end());
-    return shell_quote(line);
+    return shell_quote(with_more({"sh", "-c", std::string(script), "sh"}, args));
   }
   std::string digits;
   for (const char c : shell_quote(args))
@@ -47,10 +45,8 @@ std::string sudo_words(bool by_sudo) {
 }
 
 Argv stream_args(const RemoteCommand& command, const std::string& mark) {
-  Argv args{"sh", "-c", std::string(embedded::stream_sh), "sh", mark};
-  args.push_back(command.keep_stdin ? "kept" : std::to_string(command.stdin_text.size()));
-  args.insert(args.end(), command.argv.begin(), command.argv.end());
-  return args;
+  const std::string input = command.keep_stdin ? "kept" : std::to_string(command.stdin_text.size());
+  return with_more({"sh", "-c", std::string(embedded::stream_sh), "sh", mark, input}, command.argv);
 }
 
 }  // namespace
@@ -61,9 +57,7 @@ std::string random_mark() {
 }
 
 std::string exec_line(const Argv& argv, const std::string& mark, bool by_sudo) {
-  Argv args{mark};
-  args.insert(args.end(), argv.begin(), argv.end());
-  return sudo_words(by_sudo) + line_for_any_shell(kExecScript, args);
+  return sudo_words(by_sudo) + line_for_any_shell(kExecScript, with_more({mark}, argv));
 }
 
 std::string stream_line(const RemoteCommand& command, const std::string& mark) {
@@ -72,9 +66,8 @@ std::string stream_line(const RemoteCommand& command, const std::string& mark) {
 }
 
 Argv stream_argv(const RemoteCommand& command, const std::string& mark) {
-  Argv argv{"sh", "-c", std::string(kStreamScript), "sh"};
-  const Argv args = stream_args(command, mark);
-  argv.insert(argv.end(), args.begin(), args.end());
+  const Argv argv =
+      with_more({"sh", "-c", std::string(kStreamScript), "sh"}, stream_args(command, mark));
   return command.by_sudo ? through_sudo(argv) : argv;
 }
 
@@ -126,9 +119,7 @@ bool MarkedOutput::find_end() {
     keep(mark.size());
     return true;
   }
-  int status = -1;
-  std::from_chars(pending_.data() + mark.size(), pending_.data() + end, status);
-  status_ = status;
+  status_ = parse_number<int>(pending_.substr(mark.size(), digits));
   pending_.clear();
   return false;
 }

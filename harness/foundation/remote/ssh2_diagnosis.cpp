@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/remote/ssh_key_file.h"
 
 namespace ernstfall {
 namespace {
@@ -14,12 +15,6 @@ constexpr unsigned char kMsgKexInit = 20;
 constexpr std::size_t kCookieBytes = 16;
 constexpr std::size_t kHeaderBytes = 5;  // packet length, padding length
 constexpr std::size_t kNameListBytes = 300;
-
-std::size_t read_u32(std::string_view bytes) {
-  std::size_t value = 0;
-  for (std::size_t i = 0; i < 4; ++i) value = value << 8U | static_cast<unsigned char>(bytes[i]);
-  return value;
-}
 
 // A server may send other lines before the one that begins with "SSH-".
 std::optional<std::string_view> after_banner(std::string_view bytes) {
@@ -45,11 +40,9 @@ std::optional<SshAlgorithms> parse_server_offer(std::string_view bytes) {
   std::string_view rest = packet->substr(kHeaderBytes + 1 + kCookieBytes);
   std::array<std::vector<std::string>, 6> lists;  // kex, host key, ciphers c2s s2c, macs c2s s2c
   for (std::vector<std::string>& list : lists) {
-    if (rest.size() < 4) return std::nullopt;
-    const std::size_t size = read_u32(rest);
-    if (rest.size() - 4 < size) return std::nullopt;
-    list = split(rest.substr(4, size), ',');
-    rest.remove_prefix(4 + size);
+    const auto names = take_ssh_string(rest);
+    if (!names) return std::nullopt;
+    list = split(*names, ',');
   }
   return SshAlgorithms{lists[0], lists[1], lists[2], lists[4]};
 }

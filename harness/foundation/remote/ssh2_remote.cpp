@@ -111,10 +111,6 @@ class Ssh2Remote final : public Remote {
     return knock_at(settings_.access.host, settings_.access.port, deadline, stop);
   }
 
-  Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {
-    return ssh_connection(*this, deadline, stop);
-  }
-
  private:
   // Each stream holds one reference to its owner, and this object holds one more.
   std::shared_ptr<Ssh2Owner> owner_for_stream() {

@@ -2,7 +2,6 @@
 #include "harness/foundation/remote/ssh2_session.h"
 
 #include <fcntl.h>
-#include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
@@ -82,19 +81,10 @@ Ssh2Session::Ssh2Session(const SshSettings& settings) : settings_(settings) {
 Status Ssh2Session::start() {
   close();
   connect_deadline_ = Deadline::after(access_.connect_timeout);
-  addrinfo hints{};
-  hints.ai_family = AF_UNSPEC;
-  hints.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  const int rc =
-      ::getaddrinfo(access_.host.c_str(), std::to_string(access_.port).c_str(), &hints, &found);
-  if (rc != 0) return fail(Errc::unreachable, "cannot look up the host name: {}", gai_strerror(rc));
-  addresses_.clear();
-  for (const addrinfo* entry = found; entry != nullptr; entry = entry->ai_next)
-    addresses_.push_back(
-        {std::string(reinterpret_cast<const char*>(entry->ai_addr), entry->ai_addrlen),
-         entry->ai_family});
-  ::freeaddrinfo(found);
+  const auto found = look_up_host(access_.host, access_.port);
+  if (!found)
+    return fail(Errc::unreachable, "cannot look up the host name: {}", found.error().what);
+  addresses_ = *found;
   return connect_next();
 }
 
@@ -102,19 +92,14 @@ Status Ssh2Session::start() {
 Status Ssh2Session::connect_next() {
   int error = ENETUNREACH;
   while (!addresses_.empty()) {
-    const Address address = addresses_.front();
+    const SocketAddress address = addresses_.front();
     addresses_.erase(addresses_.begin());
-    fd_ = Fd(::socket(address.family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-    if (fd_.valid()) {
-      set_socket_options(fd_.get(), access_.keepalive);
-      if (::connect(fd_.get(), reinterpret_cast<const sockaddr*>(address.bytes.data()),
-                    static_cast<socklen_t>(address.bytes.size())) == 0 ||
-          errno == EINPROGRESS) {
-        phase_ = Phase::connecting;
-        return {};
-      }
-    }
-    error = errno;
+    fd_ = address.tcp_socket();
+    if (fd_.valid()) set_socket_options(fd_.get(), access_.keepalive);
+    error = address.begin_connection(fd_);
+    if (error != 0) continue;
+    phase_ = Phase::connecting;
+    return {};
   }
   close();
   return fail(Errc::unreachable, "cannot connect: {}", errno_text(error));
@@ -152,10 +137,7 @@ Result<bool> Ssh2Session::advance() {
 Result<bool> Ssh2Session::connecting() {
   pollfd entry{fd_.get(), POLLOUT, 0};
   if (::poll(&entry, 1, 0) <= 0) return false;
-  int error = 0;
-  socklen_t size = sizeof error;
-  ::getsockopt(fd_.get(), SOL_SOCKET, SO_ERROR, &error, &size);
-  if (error != 0) {
+  if (const int error = take_socket_error(fd_); error != 0) {
     if (addresses_.empty()) return fail(Errc::unreachable, "cannot connect: {}", errno_text(error));
     ERNSTFALL_CHECK(connect_next());
     return false;

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/remote/ssh_settings.h"
@@ -66,16 +67,11 @@ class Ssh2Session {
   static ssize_t on_send(libssh2_socket_t fd, const void* buffer, size_t size, int flags,
                          void** abstract);
 
-  struct Address {
-    std::string bytes;  // sockaddr
-    int family;
-  };
-
   const SshSettings settings_;
   const SshAccess& access_ = settings_.access;
   std::size_t identity_ = 0;  // which of the keys is tried
   Phase phase_ = Phase::idle;
-  std::vector<Address> addresses_;
+  std::vector<SocketAddress> addresses_;
   Fd fd_;
   LIBSSH2_SESSION* session_ = nullptr;
   Deadline connect_deadline_ = Deadline::after(Nanos::zero());

@@ -14,10 +14,8 @@ constexpr Nanos kConfigTimeout = std::chrono::seconds(20);
 constexpr Nanos kAgentTimeout = std::chrono::seconds(5);
 
 Result<std::string> ask_ssh(const Argv& arguments) {
-  ProcessSpec spec;
-  spec.argv = {"ssh", "-T", "-G"};
-  spec.argv.insert(spec.argv.end(), arguments.begin(), arguments.end());
-  spec.extra_env = ask_nobody();
+  const ProcessSpec spec{.argv = with_more({"ssh", "-T", "-G"}, arguments),
+                         .extra_env = ask_nobody()};
   const auto ended = run_process(spec, Deadline::after(kConfigTimeout), {});
   if (!ended)
     return fail(Errc::usage,
@@ -25,10 +23,9 @@ Result<std::string> ask_ssh(const Argv& arguments) {
                 "openssh-client",
                 ended.error().what);
   if (ended->ok()) return ended->out;
-  std::vector<std::string> said;  // ssh ends with how many bad lines there were
-  for (const std::string& line : split(ended->err, '\n'))
-    if (!trim(line).empty() && line.find("terminating") == std::string::npos)
-      said.emplace_back(trim(line));
+  Argv said = filled_lines(ended->err);
+  // ssh ends with how many bad lines there were.
+  std::erase_if(said, [](const std::string& line) { return matches_glob("*terminating*", line); });
   return fail(Errc::usage, "ssh: {}",
               said.empty() ? ended->summary() : elide(join(said, "; "), 300));
 }

@@ -16,8 +16,25 @@ namespace {
 constexpr std::string_view kMagic("openssh-key-v1\0", 15);
 constexpr std::size_t kMaxKeyBytes = 1U << 16U;
 
-// SSH's length-prefixed string at the front of `bytes`, which is shortened by it.
-std::optional<std::string_view> take_string(std::string_view& bytes) {
+SshKeyInfo classify_openssh(std::string_view armoured) {
+  const std::string decoded = decode_base64(armoured);
+  std::string_view rest = decoded;
+  if (rest.substr(0, kMagic.size()) != kMagic) return {};
+  rest.remove_prefix(kMagic.size());
+  const auto cipher = take_ssh_string(rest);
+  take_ssh_string(rest);  // key derivation
+  take_ssh_string(rest);  // its options
+  if (!cipher || rest.size() < 4) return {};
+  rest.remove_prefix(4);  // number of keys
+  SshKeyInfo info{"", *cipher != "none"};
+  if (auto public_key = take_ssh_string(rest))
+    if (const auto type = take_ssh_string(*public_key)) info.type = *type;
+  return info;
+}
+
+}  // namespace
+
+std::optional<std::string_view> take_ssh_string(std::string_view& bytes) {
   if (bytes.size() < 4) return std::nullopt;
   std::size_t size = 0;
   for (int i = 0; i < 4; ++i) size = size << 8U | static_cast<unsigned char>(bytes[i]);
@@ -26,24 +43,6 @@ std::optional<std::string_view> take_string(std::string_view& bytes) {
   bytes.remove_prefix(4 + size);
   return value;
 }
-
-SshKeyInfo classify_openssh(std::string_view armoured) {
-  const std::string decoded = decode_base64(armoured);
-  std::string_view rest = decoded;
-  if (rest.substr(0, kMagic.size()) != kMagic) return {};
-  rest.remove_prefix(kMagic.size());
-  const auto cipher = take_string(rest);
-  take_string(rest);  // key derivation
-  take_string(rest);  // its options
-  if (!cipher || rest.size() < 4) return {};
-  rest.remove_prefix(4);  // number of keys
-  SshKeyInfo info{"", *cipher != "none"};
-  if (auto public_key = take_string(rest))
-    if (const auto type = take_string(*public_key)) info.type = *type;
-  return info;
-}
-
-}  // namespace
 
 std::string decode_base64(std::string_view text) {
   std::string compact;
@@ -60,7 +59,7 @@ std::string decode_base64(std::string_view text) {
 }
 
 std::string_view public_key_type(std::string_view key) {
-  return take_string(key).value_or(std::string_view());
+  return take_ssh_string(key).value_or(std::string_view());
 }
 
 SshKeyInfo classify_private_key(std::string_view content) {

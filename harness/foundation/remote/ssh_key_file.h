@@ -1,6 +1,7 @@
 // ssh_key_file: what kind of key a file holds, without decrypting it.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -15,6 +16,8 @@ struct SshKeyInfo {
 
 SshKeyInfo classify_private_key(std::string_view file_content);
 
+// SSH's length-prefixed string at the front of `bytes`, which is shortened by it.
+std::optional<std::string_view> take_ssh_string(std::string_view& bytes);
 // The type of a public key in SSH wire format: "ssh-ed25519"; empty if it is not a key.
 std::string_view public_key_type(std::string_view key);
 // Empty when it is no base64; white space in it is passed over.

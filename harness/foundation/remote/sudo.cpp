@@ -4,6 +4,7 @@
 #include <atomic>
 
 #include "embedded/remote.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/remote/wrapped_remote.h"
 
 namespace ernstfall {
@@ -47,9 +48,7 @@ class SudoRemote final : public WrappedRemote {
 
 // A login shell such as tcsh cannot take a quoted line break.
 Argv through_sudo(const Argv& argv) {
-  Argv all{"sh", "-c", script_on_one_line(embedded::sudo_sh), "sh"};
-  all.insert(all.end(), argv.begin(), argv.end());
-  return all;
+  return with_more({"sh", "-c", script_on_one_line(embedded::sudo_sh), "sh"}, argv);
 }
 
 Result<std::string> why_not_root(Remote& remote, Deadline deadline, const std::stop_token& stop) {

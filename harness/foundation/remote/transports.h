@@ -17,7 +17,4 @@ std::unique_ptr<Remote> make_local_remote(const std::string& node_name);
 std::unique_ptr<Remote> make_docker_remote(const std::string& node_name,
                                            const std::string& container);
 
-// What $SSH_CONNECTION on the node says; shared by both SSH transports.
-Result<ControlPath> ssh_connection(Remote& remote, Deadline deadline, const std::stop_token& stop);
-
 }  // namespace ernstfall

@@ -9,6 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <csignal>
 #include <filesystem>
 #include <thread>
 
@@ -173,7 +174,7 @@ TEST(LocalProcess, WriteToAnEndedProcessIsAnError) {
 
 TEST(LocalProcess, KillGroupShowsAsSignal) {
   const auto process = start({.argv = {"sleep", "600"}});
-  process->kill_group();
+  ::kill(-process->pid(), SIGKILL);
   const auto result = process->wait(shortly(), {});
   ASSERT_TRUE(result);
   EXPECT_EQ(result->signal, SIGKILL);
@@ -280,7 +281,7 @@ TEST(ProcessTable, ReadsPastAProgramNameWithParenthesesAndSpaces) {
   ASSERT_TRUE(ticks) << to_string(ticks.error());
   EXPECT_GT(*ticks, 1000U);
   EXPECT_TRUE(process_alive(process->pid(), *ticks));
-  process->kill_group();
+  ::kill(-process->pid(), SIGKILL);
   EXPECT_TRUE(eventually([&] { return !process_alive(process->pid(), *ticks); }));  // a zombie
 }
 
