@@ -4,25 +4,15 @@
 #include "probes/probe.h"
 
 namespace ernstfall {
-namespace {
-
-std::vector<std::string> what_the_service_lacks(const Scenario& scenario, const Cluster& cluster) {
-  std::vector<std::string> lines;
-  if (!cluster.service) return lines;
-  for (const ProbeSpec& spec : scenario.probes) {
-    const ProbeType* type = find_probe(spec.probe);
-    if (type == nullptr || type->needs_node) continue;
-    if (cluster.service->has_client() && !type->works_with_client)
-      lines.push_back(fmt::format("{}: {}: cluster {} has no `service.url`", spec.place, spec.probe,
-                                  cluster.name));
-  }
-  return lines;
-}
-
-}  // namespace
 
 Status check_probe_targets(const Scenario& scenario, const Cluster& cluster) {
-  std::vector<std::string> lines = what_the_service_lacks(scenario, cluster);
+  ScenarioProblems problems(scenario.source);
+  for (const ProbeSpec& spec : scenario.probes)
+    if (const ProbeType* type = find_probe(spec.probe);
+        type != nullptr && !type->needs_node && !type->works_with_client && cluster.service &&
+        cluster.service->has_client())
+      problems.add(spec.place,
+                   fmt::format("{}: cluster {} has no `service.url`", spec.probe, cluster.name));
   for (const ProbeSpec& spec : scenario.probes) {
     const ProbeType* type = find_probe(spec.probe);
     if (type == nullptr || !type->needs_node || type->applies == nullptr) continue;
@@ -31,12 +21,10 @@ Status check_probe_targets(const Scenario& scenario, const Cluster& cluster) {
           return type->applies(cluster, *cluster.find_node(target));
         }))
       continue;
-    lines.push_back(fmt::format("{}: {} has nothing to watch on {}",
-                                spec.place.empty() ? scenario.source.string() : spec.place,
-                                spec.probe, spec.on == "*" ? "any node" : spec.on));
+    problems.add(spec.place, spec.probe + " has nothing to watch on " +
+                                 (spec.on == "*" ? "any node" : spec.on));
   }
-  if (lines.empty()) return {};
-  return fail(Errc::usage, "{}", join(lines, "\n"));
+  return problems.status();
 }
 
 bool watches_service(const Scenario& scenario) {

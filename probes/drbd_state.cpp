@@ -65,12 +65,10 @@ class DrbdStateProbe final : public Probe {
   SourceId source() const override { return source_; }
 
   Status start() override {
-    try {
-      reader_ = Thread([this](const std::stop_token& stop) { read_streams(stop); });
-      poller_ = Thread([this](const std::stop_token& stop) { answer_slots(stop); });
-    } catch (const std::system_error& error) {
-      return fail(Errc::io, "no thread to watch DRBD: {}", error.what());
-    }
+    ERNSTFALL_TRY(reader_, start_thread("to watch DRBD",
+                                        std::bind_front(&DrbdStateProbe::read_streams, this)));
+    ERNSTFALL_TRY(poller_, start_thread("to watch DRBD",
+                                        std::bind_front(&DrbdStateProbe::answer_slots, this)));
     return {};
   }
 
@@ -91,12 +89,10 @@ class DrbdStateProbe final : public Probe {
 
   void stop() override {
     if (poller_.joinable()) ask_once_more();
-    poller_.request_stop();
-    if (poller_.joinable()) poller_.join();
+    poller_.stop();
     if (reader_.joinable()) {
       wait_until_settled();
-      reader_.request_stop();
-      reader_.join();
+      reader_.stop();
     }
   }
 

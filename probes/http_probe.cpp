@@ -28,16 +28,12 @@ struct HttpProbe::State {
   State(const ProbeContext& context, const ProbeSpec& spec)
       : history(context.history),
         restraint(period_of(spec), spec.timeout),
-        turn(context.turns ? context.turns->join_probe(spec) : ServiceTurn()) {}
+        turn(context.turns ? context.turns->join_probe(spec) : ServiceTurn()),
+        open(most_in_flight(spec.timeout, spec.rate_hz, HttpEngine::kMaxInFlight)) {}
 
   void forget(TimeNs scheduled) {
     restraint.forget(scheduled);
     turn.forget(scheduled);
-  }
-  void settle() {
-    const std::lock_guard lock(mutex);
-    --in_flight;
-    changed.notify_all();
   }
   void pass_over(SourceId source, TimeNs scheduled, Outcome outcome, std::string_view why = {}) {
     const TimeNs now = history.clock().now();
@@ -47,9 +43,7 @@ struct HttpProbe::State {
   HistoryWriter& history;
   Restraint restraint;
   const ServiceTurn turn;
-  Mutex mutex;
-  Condition changed;
-  std::size_t in_flight = 0;
+  OpenRequests open;
 };
 
 // The requests of one slot. Lives as long as one of them is in flight.
@@ -69,7 +63,7 @@ struct HttpProbe::Slot {
     slot->state->forget(slot->scheduled);
     slot->state->pass_over(slot->source, slot->scheduled, Outcome::missed,
                            "too many HTTP requests are in flight");
-    slot->state->settle();
+    slot->state->open.end();
   }
 
  private:
@@ -87,7 +81,7 @@ struct HttpProbe::Slot {
     (void)slot->state->history.append(Sample{slot->source, slot->scheduled, *slot->started,
                                              response.ended, judgement.outcome, code_of(response),
                                              elide(judgement.detail, kMaxDetailBytes)});
-    slot->state->settle();
+    slot->state->open.end();
   }
 };
 
@@ -96,7 +90,6 @@ HttpProbe::HttpProbe(const ProbeContext& context, SourceId source, const ProbeSp
       service_(*context.cluster.service),
       source_(source),
       timeout_(spec.timeout),
-      max_in_flight_(most_in_flight(spec.timeout, spec.rate_hz, HttpEngine::kMaxInFlight)),
       state_(std::make_shared<State>(context, spec)),
       between_(between_slots_source({0, spec.id, spec.probe, "", 0, spec.timeout.count()})) {}
 
@@ -128,15 +121,10 @@ void HttpProbe::ask_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
     if (!is_between_slots_) state_->pass_over(source, scheduled, Outcome::held_back);
     return;
   }
-  {
-    const std::lock_guard lock(state_->mutex);
-    if (state_->in_flight >= max_in_flight_) {
-      state_->forget(scheduled);
-      state_->pass_over(source, scheduled, Outcome::missed,
-                        "too many requests of this probe are in flight");
-      return;
-    }
-    ++state_->in_flight;
+  if (!state_->open.begin()) {
+    state_->forget(scheduled);
+    return state_->pass_over(source, scheduled, Outcome::missed,
+                             "too many requests of this probe are in flight");
   }
   first.timeout = timeout_;
   const auto slot = std::make_shared<Slot>(Slot{state_, context_.http, source, scheduled,
@@ -180,9 +168,7 @@ Status HttpProbe::ask_at_start(HttpRequest request, Judge judge, std::string_vie
 }
 
 void HttpProbe::stop() {
-  std::unique_lock lock(state_->mutex);
-  (void)state_->changed.wait_until(lock, steady_now() + timeout_ + kDrainMargin,
-                                   [this] { return state_->in_flight == 0; });
+  state_->open.wait_for_all(steady_now() + timeout_ + kDrainMargin);
 }
 
 Result<const ServiceConfig*> service_of(const Cluster& cluster, std::string_view name) {

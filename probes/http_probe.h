@@ -51,7 +51,6 @@ class HttpProbe : public Probe {
 
   const SourceId source_;
   const Nanos timeout_;
-  const std::size_t max_in_flight_;
   const std::shared_ptr<State> state_;
   // Of the schedule's thread.
   const Source between_;

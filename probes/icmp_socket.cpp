@@ -3,14 +3,14 @@
 
 #include <linux/errqueue.h>
 #include <linux/icmp.h>
-#include <netdb.h>
 #include <netinet/icmp6.h>
 #include <netinet/in.h>
 #include <netinet/ip.h>
-#include <sys/random.h>
 
 #include <cerrno>
 #include <cstring>
+
+#include "harness/foundation/core/clock.h"
 
 namespace ernstfall {
 namespace {
@@ -66,26 +66,10 @@ const sock_extended_err* icmp_error_of(msghdr& message) {
 
 }  // namespace
 
-bool SocketAddress::same_host(const SocketAddress& other) const {
-  if (family() != other.family()) return false;
-  if (family() == AF_INET)
-    return reinterpret_cast<const sockaddr_in&>(storage).sin_addr.s_addr ==
-           reinterpret_cast<const sockaddr_in&>(other.storage).sin_addr.s_addr;
-  return std::memcmp(&reinterpret_cast<const sockaddr_in6&>(storage).sin6_addr,
-                     &reinterpret_cast<const sockaddr_in6&>(other.storage).sin6_addr,
-                     sizeof(in6_addr)) == 0;
-}
-
-std::string SocketAddress::literal() const {
-  char host[NI_MAXHOST] = {};
-  if (::getnameinfo(get(), size, host, sizeof host, nullptr, 0, NI_NUMERICHOST) != 0) return {};
-  return host;
-}
-
 IcmpSocket::IcmpSocket(Fd fd, int family, bool raw)
     : fd_(std::move(fd)), family_(family), raw_(raw) {
   // Random, so that two runs on one machine do not answer each other.
-  if (::getrandom(&cookie_, sizeof cookie_, 0) != sizeof cookie_) cookie_ = 0x45524E5354ULL;
+  cookie_ = std::uint64_t{random_bits()} << 32U | random_bits();
   std::memcpy(&id_, &cookie_, sizeof id_);
 }
 
@@ -147,9 +131,7 @@ int IcmpSocket::send(const SocketAddress& to, std::uint64_t serial,
   // An ICMP error about another host may be pending on the socket and fail this send: take it
   // first.
   receive_errors(answers);
-  int pending = 0;
-  socklen_t size = sizeof pending;
-  (void)::getsockopt(fd_.get(), SOL_SOCKET, SO_ERROR, &pending, &size);
+  (void)take_socket_error(fd_);
   return put();
 }
 

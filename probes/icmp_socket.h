@@ -5,8 +5,6 @@
 // answer to an earlier request, is never taken for an answer.
 #pragma once
 
-#include <sys/socket.h>
-
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -14,19 +12,10 @@
 #include <string>
 #include <vector>
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/files.h"
 
 namespace ernstfall {
-
-struct SocketAddress {
-  sockaddr_storage storage{};
-  socklen_t size = 0;
-
-  int family() const { return storage.ss_family; }
-  const sockaddr* get() const { return reinterpret_cast<const sockaddr*>(&storage); }
-  bool same_host(const SocketAddress& other) const;  // ports and scopes aside
-  std::string literal() const;
-};
 
 struct IcmpAnswer {
   std::uint64_t serial = 0;

@@ -5,6 +5,7 @@
 #include "harness/foundation/core/threads.h"
 #include "probes/probe.h"
 #include "probes/reach_engine.h"
+#include "probes/restraint.h"
 
 namespace ernstfall {
 namespace node_reach {
@@ -40,17 +41,12 @@ class NodeReachProbe final : public Probe {
   SourceId source() const override { return source_; }
 
   void fire(TimeNs scheduled) override {
-    {
-      const std::lock_guard lock(mutex_);
-      ++in_flight_;
-    }
+    open_.begin();
     const auto done = [this, scheduled](const ReachResponse& response) {
       (void)history_.append(Sample{source_, scheduled, response.started, response.ended,
                                    outcome_of(request_.kind, response), 0,
                                    elide(response.detail, kMaxDetailBytes)});
-      const std::lock_guard lock(mutex_);
-      --in_flight_;
-      landed_.notify_all();
+      open_.end();
     };
     if (engine_.submit(request_, done)) return;
     ReachResponse response;
@@ -61,19 +57,14 @@ class NodeReachProbe final : public Probe {
   }
 
   // Each answer has a timeout: this ends.
-  void stop() override {
-    std::unique_lock lock(mutex_);
-    landed_.wait(lock, [this] { return in_flight_ == 0; });
-  }
+  void stop() override { open_.wait_for_all(); }
 
  private:
   HistoryWriter& history_;
   ReachEngine& engine_;
   const SourceId source_;
   const ReachRequest request_;
-  Mutex mutex_;
-  Condition landed_;
-  int in_flight_ = 0;
+  OpenRequests open_{std::numeric_limits<std::size_t>::max()};  // the engine has the limit
 };
 
 Result<Kind> kind_of(const std::string& by, const ReachEngine& engine) {

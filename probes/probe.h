@@ -1,6 +1,6 @@
 // probe: observes, on a fixed schedule of its own, and records every observation.
 //
-//   Schedule thread --slot k at base + k*period--> Probe::fire(slot)   never blocks
+//   start_schedule ---slot k at base + k*period--> Probe::fire(slot)   never blocks
 //                                                    |  (engine threads do the waiting)
 //                                                    v
 //                                            HistoryWriter::append(Sample)
@@ -104,6 +104,10 @@ inline bool could_not_be_sent(const Sample& sample) {
 Status check_probe_targets(const Scenario& scenario, const Cluster& cluster);
 // Whether any of its probes asks the service as its users do.
 bool watches_service(const Scenario& scenario);
+
+// `specs`, plus a copy of the first http.get that bypasses the ingress for each node with a direct
+// URL, unless the scenario already probes there.
+std::vector<ProbeSpec> with_direct_pages(std::vector<ProbeSpec> specs, const Cluster& cluster);
 
 // Runs a set of probes; owns the schedule thread. stop() drains what is in flight.
 class ProbeRunner {

@@ -109,14 +109,14 @@ class Runner final : public ProbeRunner {
       ++started_;
       ERNSTFALL_CHECK(probe->start());
     }
-    ERNSTFALL_TRY(schedule_, Schedule::start(history_.clock(), std::move(tasks_)));
+    ERNSTFALL_TRY(schedule_, start_schedule(history_.clock(), std::move(tasks_)));
     return {};
   }
 
   void ease(bool eased) override { eased_ = eased; }
 
   void stop() override {
-    if (schedule_) schedule_->stop();
+    schedule_.stop();
     for (; stopped_ < started_; ++stopped_) probes_[stopped_]->stop();
   }
 
@@ -151,7 +151,7 @@ class Runner final : public ProbeRunner {
   std::size_t started_ = 0;
   std::size_t stopped_ = 0;
   std::atomic<bool> eased_ = false;
-  std::unique_ptr<Schedule> schedule_;
+  Thread schedule_;
 };
 
 }  // namespace

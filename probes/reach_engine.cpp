@@ -1,7 +1,6 @@
 // reach_engine: one epoll thread for echo requests, connections and their deadlines.
 #include "probes/reach_engine.h"
 
-#include <netdb.h>
 #include <netinet/in.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
@@ -57,17 +56,9 @@ bool is_own_fault(int error) {
 }
 
 Result<SocketAddress> look_up(const std::string& host, std::uint16_t port) {
-  addrinfo hints{};
-  hints.ai_socktype = SOCK_STREAM;
-  hints.ai_flags = AI_NUMERICSERV;
-  addrinfo* found = nullptr;
-  const int error = ::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &hints, &found);
-  if (error != 0) return fail(Errc::usage, "\"{}\" is no address: {}", host, ::gai_strerror(error));
-  SocketAddress address;
-  std::memcpy(&address.storage, found->ai_addr, found->ai_addrlen);
-  address.size = found->ai_addrlen;
-  ::freeaddrinfo(found);
-  return address;
+  const auto found = look_up_host(host, port);
+  if (found) return found->front();
+  return fail(Errc::usage, "\"{}\" is no address: {}", host, found.error().what);
 }
 
 // The greeting's line, once it is complete enough to know.
@@ -107,11 +98,8 @@ class Engine final : public ReachEngine {
         (icmp4_ && !watch(icmp4_->fd(), kIcmp4Tag, EPOLLIN)) ||
         (icmp6_ && !watch(icmp6_->fd(), kIcmp6Tag, EPOLLIN)))
       return fail(Errc::io, "cannot watch sockets: {}", errno_text(errno));
-    try {
-      thread_ = Thread([this] { run(); });
-    } catch (const std::system_error& error) {
-      return fail(Errc::io, "no thread for the reach engine: {}", error.what());
-    }
+    ERNSTFALL_TRY(thread_,
+                  start_thread("for the reach engine", [this](const std::stop_token&) { run(); }));
     return {};
   }
 
@@ -121,7 +109,7 @@ class Engine final : public ReachEngine {
       ending_ = true;
     }
     wake_.wake();
-    if (thread_.joinable()) thread_.join();
+    thread_.join();
   }
   Engine(const Engine&) = delete;
   Engine& operator=(const Engine&) = delete;
@@ -230,11 +218,9 @@ class Engine final : public ReachEngine {
   }
 
   void begin_connection(std::uint64_t serial, Flight& flight) {
-    flight.connection =
-        Fd(::socket(flight.to.family(), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
-    if (!flight.connection.valid()) return finish_with(serial, errno, errno_text(errno));
-    const bool at_once = ::connect(flight.connection.get(), flight.to.get(), flight.to.size) == 0;
-    if (!at_once && errno != EINPROGRESS) return finish_with(serial, errno, errno_text(errno));
+    flight.connection = flight.to.tcp_socket();
+    if (const int error = flight.to.begin_connection(flight.connection))
+      return finish_with(serial, error, errno_text(error));
     if (!watch(flight.connection.get(), serial, EPOLLOUT))
       return finish_with(serial, ENOMEM, errno_text(errno));
   }
@@ -264,11 +250,8 @@ class Engine final : public ReachEngine {
     if (it == flights_.end()) return;
     Flight& flight = it->second;
     if (flight.connected) return read_greeting(serial, flight);
-    int error = 0;
-    socklen_t size = sizeof error;
-    if (::getsockopt(flight.connection.get(), SOL_SOCKET, SO_ERROR, &error, &size) != 0)
-      error = errno;
-    if (error != 0) return finish_with(serial, error, errno_text(error));
+    if (const int error = take_socket_error(flight.connection))
+      return finish_with(serial, error, errno_text(error));
     flight.connected = true;
     if (flight.request.kind == Kind::tcp) return finish_answered(serial, "connection accepted");
     if (!watch(flight.connection.get(), serial, EPOLLIN, EPOLL_CTL_MOD))

@@ -51,4 +51,32 @@ class Restraint {
   bool is_failing_ = false;
 };
 
+// Counts the requests that await their answer. Thread-safe.
+class OpenRequests {
+ public:
+  explicit OpenRequests(std::size_t most) : most_(most) {}
+
+  bool begin() {  // false: there are too many already
+    const std::lock_guard lock(mutex_);
+    if (open_ == most_) return false;
+    ++open_;
+    return true;
+  }
+  void end() {
+    const std::lock_guard lock(mutex_);
+    --open_;
+    ended_.notify_all();
+  }
+  bool wait_for_all(SteadyTime until = SteadyTime::max()) {
+    std::unique_lock lock(mutex_);
+    return ended_.wait_until(lock, until, [this] { return open_ == 0; });
+  }
+
+ private:
+  const std::size_t most_;
+  Mutex mutex_;
+  Condition ended_;
+  std::size_t open_ = 0;
+};
+
 }  // namespace ernstfall

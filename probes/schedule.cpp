@@ -5,9 +5,6 @@
 #include <sys/prctl.h>
 
 #include <queue>
-#include <system_error>
-
-#include "harness/foundation/core/threads.h"
 
 namespace ernstfall {
 namespace {
@@ -32,56 +29,33 @@ void ask_for_punctuality() {
   (void)sched_setscheduler(0, SCHED_FIFO | SCHED_RESET_ON_FORK, &priority);
 }
 
-}  // namespace
-
-Result<std::unique_ptr<Schedule>> Schedule::start(const RunClock& clock,
-                                                  std::vector<ScheduledTask> tasks) {
-  for (const ScheduledTask& task : tasks)
-    if (task.period <= Nanos::zero())
-      return fail(Errc::internal, "a task needs a period of at least one nanosecond");
-  std::unique_ptr<Schedule> schedule(new Schedule(clock, std::move(tasks)));
-  try {
-    schedule->thread_ = Thread([raw = schedule.get()] { raw->run(); });
-  } catch (const std::system_error& error) {
-    return fail(Errc::io, "no thread for the schedule: {}", error.what());
-  }
-  return schedule;
-}
-
-void Schedule::stop() {
-  {
-    const std::lock_guard lock(mutex_);
-    stopping_ = true;
-  }
-  wake_.notify_all();
-  if (thread_.joinable()) thread_.join();
-}
-
-void Schedule::run() {
+void follow_schedule(const RunClock& clock, const std::vector<ScheduledTask>& tasks,
+                     const std::stop_token& stop) {
   ask_for_punctuality();
   std::priority_queue<DueTask> slots;
-  const TimeNs begin = clock_.now();
-  for (std::size_t i = 0; i < tasks_.size(); ++i) slots.push({begin, i});
-  std::unique_lock lock(mutex_);
-  while (!stopping_) {
-    if (slots.empty()) {
-      wake_.wait(lock, [this] { return stopping_; });
-      return;
-    }
-    DueTask slot = slots.top();
-    if (wake_.wait_until(lock, clock_.steady(slot.due), [this] { return stopping_; })) return;
+  const TimeNs begin = clock.now();
+  for (std::size_t i = 0; i < tasks.size(); ++i) slots.push({begin, i});
+  while (!slots.empty() && sleep_until(Deadline::at(clock.steady(slots.top().due)), stop)) {
+    const DueTask slot = slots.top();
     slots.pop();
-    lock.unlock();
-    const ScheduledTask& task = tasks_[slot.task];
-    const TimeNs now = clock_.now();
+    const ScheduledTask& task = tasks[slot.task];
+    const TimeNs now = clock.now();
     if (now - slot.due > task.period.count())
       task.missed(slot.due, now);
     else
       task.fire(slot.due);
-    slot.due += task.period.count();
-    slots.push(slot);
-    lock.lock();
+    slots.push({slot.due + task.period.count(), slot.task});
   }
+}
+
+}  // namespace
+
+Result<Thread> start_schedule(const RunClock& clock, std::vector<ScheduledTask> tasks) {
+  for (const ScheduledTask& task : tasks)
+    if (task.period <= Nanos::zero())
+      return fail(Errc::internal, "a task needs a period of at least one nanosecond");
+  return start_thread("for the schedule",
+                      std::bind_front(follow_schedule, clock, std::move(tasks)));
 }
 
 }  // namespace ernstfall

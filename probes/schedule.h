@@ -6,7 +6,6 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <vector>
 
 #include "harness/foundation/core/clock.h"
@@ -21,29 +20,7 @@ struct ScheduledTask {
   std::function<void(TimeNs slot, TimeNs noticed)> missed;
 };
 
-class Schedule {
- public:
-  // The first slot of every task is now.
-  static Result<std::unique_ptr<Schedule>> start(const RunClock& clock,
-                                                 std::vector<ScheduledTask> tasks);
-  ~Schedule() { stop(); }
-  Schedule(const Schedule&) = delete;
-  Schedule& operator=(const Schedule&) = delete;
-
-  // Returns after the last fire().
-  void stop();
-
- private:
-  Schedule(const RunClock& clock, std::vector<ScheduledTask> tasks)
-      : clock_(clock), tasks_(std::move(tasks)) {}
-  void run();
-
-  const RunClock clock_;
-  const std::vector<ScheduledTask> tasks_;
-  Mutex mutex_;
-  Condition wake_;
-  bool stopping_ = false;
-  Thread thread_;
-};
+// The first slot of every task is now. The thread's stop() returns after the last fire().
+Result<Thread> start_schedule(const RunClock& clock, std::vector<ScheduledTask> tasks);
 
 }  // namespace ernstfall

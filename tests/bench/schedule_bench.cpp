@@ -83,10 +83,10 @@ void lateness(benchmark::State& state) {
           late.push_back(noticed - slot);  // else the worst would not count
           ++missed;
         }};
-    auto schedule = Schedule::start(clock, std::vector<ScheduledTask>(probes, task));
+    auto schedule = start_schedule(clock, std::vector<ScheduledTask>(probes, task));
     if (!schedule) return state.SkipWithError("no schedule");
     std::this_thread::sleep_for(kLong);
-    (*schedule)->stop();
+    schedule->stop();
   }
   report_lateness(state, late);
   state.counters["missed"] = missed;

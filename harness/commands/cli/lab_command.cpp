@@ -43,17 +43,10 @@ Status replace_program(std::vector<std::string> argv) {
   return tl::unexpected(errno_error(argv.front(), "cannot start"));
 }
 
-// What was typed before "--" (for ssh, which does not need it) and behind it.
-Argv typed_command(const LabOptions& options, const std::vector<std::string>& words) {
-  Argv command = options.argv;
-  command.insert(command.end(), words.begin(), words.end());
-  return command;
-}
-
 Status ssh(const LabOptions& options, const std::vector<std::string>& words) {
   ERNSTFALL_TRY(std::vector<std::string> argv, lab_ssh_argv(options.lab, options.node));
   ERNSTFALL_CHECK(enter_lab_namespace(options.lab));
-  const Argv command = typed_command(options, words);
+  const Argv command = with_more(options.argv, words);
   // As with ssh, one word is a line for the node's shell: 'a; b', 'ls /srv/*'. Several are a program
   // and its arguments, which arrive as they were typed.
   if (!command.empty())
@@ -62,7 +55,7 @@ Status ssh(const LabOptions& options, const std::vector<std::string>& words) {
 }
 
 Status exec(const LabOptions& options, const std::vector<std::string>& words) {
-  Argv command = typed_command(options, words);
+  Argv command = with_more(options.argv, words);
   if (command.empty())
     return fail(Errc::usage, "lab exec: which command? ernstfall lab exec -- COMMAND...");
   ERNSTFALL_CHECK(enter_lab_namespace(options.lab));

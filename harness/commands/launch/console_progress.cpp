@@ -55,10 +55,7 @@ class ConsoleProgress final : public Progress {
       });
   }
   ~ConsoleProgress() override {
-    if (drawer_.joinable()) {
-      drawer_.request_stop();
-      drawer_.join();
-    }
+    drawer_.stop();
     const std::lock_guard lock(mutex_);
     erase();
   }
@@ -112,8 +109,9 @@ class ConsoleProgress final : public Progress {
     for (const SourceView& view : board_->views())
       if (view.source.period_ns > 0)
         lines.push_back(source_line(view, now, colour_ && columns >= 80));
-    if (board_->acknowledged_writes() > 0)
-      lines.push_back("  writes acknowledged    " + format_count(board_->acknowledged_writes()));
+    if (board_->tally().acknowledged_writes > 0)
+      lines.push_back("  writes acknowledged    " +
+                      format_count(board_->tally().acknowledged_writes));
     constexpr std::size_t kMaxViewLines = 20;
     if (lines.size() > kMaxViewLines) lines.resize(kMaxViewLines);
     if (!bar_.empty()) lines.push_back("  " + elide(bar_, columns - 3));

@@ -9,6 +9,7 @@
 #include "harness/commands/launch/catalogue.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/execution/load/canary.h"
+#include "harness/foundation/core/lists.h"
 #include "lab/store.h"
 #include "probes/probe.h"
 
@@ -102,8 +103,7 @@ std::string reasons_of(const Misfit& misfit) {
     if (line.starts_with(file))
       if (const std::size_t at = line.find(": ", file.size()); at != std::string::npos)
         line.erase(0, at + 2);
-    if (std::find(reasons.begin(), reasons.end(), line) == reasons.end())
-      reasons.push_back(std::move(line));
+    add_once(reasons, line);
   }
   return join(reasons, "; ");
 }

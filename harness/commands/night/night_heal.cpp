@@ -23,14 +23,14 @@ void heal(const fs::path& run, const Cluster& cluster, const NightSettings& sett
   const HealOptions options{
       .by = Healer::night,
       .say = [](std::string_view text) { fmt::print(stderr, "   {}\n", text); },
-      .may_wait = [&cluster] { return check_window_now(cluster).has_value(); },
+      .todays_cluster = &cluster,
       .world = settings.world,
       .tell =
           [&](const Text& why, const fs::path& folder) {
             return tell_emergency(cluster, folder, why, settings.output.language);
           }};
   const JournalState owed = read_journal(run).value_or(JournalState());
-  if (owed.is_pending() && !options.may_wait()) return;
+  if (owed.is_pending() && !check_window_now(cluster)) return;
   fmt::print(stderr, "-- finishing {}\n", run.string());
   const auto healed = heal_run(run, options, stop);
   if (!healed || !healed->clean())

@@ -14,7 +14,7 @@ namespace {
 Status check_allowed(const FaultType& type, const ParamSpec& spec, const ParamValue& value) {
   const ParamSpec::Allowed& allowed = spec.allowed;
   const std::vector<std::string> words = words_of(std::string(allowed.words));
-  if (!words.empty() && std::find(words.begin(), words.end(), value.text) == words.end())
+  if (!words.empty() && !contains(words, value.text))
     return fail(Errc::usage, "{}: {} is \"{}\"; expected {} or {}", type.name, spec.name,
                 value.text, join(std::span(words).first(words.size() - 1), ", "), words.back());
   if (allowed.min.empty()) return {};
@@ -61,9 +61,7 @@ std::string make_token() {
 }
 
 const FaultType* find_fault(std::string_view name) {
-  for (const FaultType* type : all_faults())
-    if (type->name == name) return type;
-  return nullptr;
+  return find_by(all_faults(), &FaultType::name, name);
 }
 
 std::vector<std::string> faults_with(const FaultTraits& any) {

@@ -62,14 +62,14 @@ PlannedFault plan_on_paper(const FaultStep& step, const Cluster& cluster, Span& 
 bool on_known_nodes(const PlannedFault& a, const PlannedFault& b) {
   const auto stays = [](const FaultPlan& plan) { return plan.node_fate == NodeFate::stays; };
   if (!a.found_later && !b.found_later) return true;
-  return a.step->on == b.step->on && std::all_of(a.plans.begin(), a.plans.end(), stays) &&
-         std::all_of(b.plans.begin(), b.plans.end(), stays);
+  return a.step->on == b.step->on && std::ranges::all_of(a.plans, stays) &&
+         std::ranges::all_of(b.plans, stays);
 }
 
 bool any_pair(const std::vector<Span>& a, const std::vector<Span>& b,
               bool (*holds)(const Span&, const Span&)) {
-  return std::any_of(a.begin(), a.end(), [&](const Span& x) {
-    return std::any_of(b.begin(), b.end(), [&](const Span& y) { return holds(x, y); });
+  return std::ranges::any_of(a, [&](const Span& x) {
+    return std::ranges::any_of(b, [&](const Span& y) { return holds(x, y); });
   });
 }
 
@@ -110,22 +110,16 @@ Status check_fault_pairs(const Scenario& scenario, const Cluster& cluster) {
   std::vector<PlannedFault> faults;
   Span now;
   for (const FaultStep& step : scenario.faults) faults.push_back(plan_on_paper(step, cluster, now));
-  std::vector<std::string> lines;
+  ScenarioProblems problems(scenario.source);
   for (std::size_t i = 0; i < faults.size(); ++i)
     for (std::size_t j = 0; j < i; ++j) {
       if (!faults[i].step->at && !faults[j].step->at) continue;  // one after the other
-      std::string why = trouble(faults[i], faults[j]);
-      const FaultStep* refused = faults[i].step;
-      if (why.empty()) {
-        why = trouble(faults[j], faults[i]);
-        refused = faults[j].step;
-      }
-      if (!why.empty())
-        lines.push_back((refused->place.empty() ? scenario.source.string() : refused->place) +
-                        ": " + why);
+      if (const std::string why = trouble(faults[i], faults[j]); !why.empty())
+        problems.add(faults[i].step->place, why);
+      else if (const std::string reverse = trouble(faults[j], faults[i]); !reverse.empty())
+        problems.add(faults[j].step->place, reverse);
     }
-  if (lines.empty()) return {};
-  return fail(Errc::usage, "{}", join(lines, "\n"));
+  return problems.status();
 }
 
 }  // namespace ernstfall

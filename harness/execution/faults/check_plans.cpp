@@ -6,75 +6,62 @@
 namespace ernstfall {
 namespace {
 
-// A soak skips faults refused at run time, but an invalid pick never becomes valid. A typed
-// confirmation covers one supervised fault, not a random draw.
-void check_picks(const Soak& soak, const Cluster& cluster, std::vector<std::string>& lines,
-                 bool& only_refused) {
-  for (const SoakPick& pick : soak.picks) {
-    const FaultType* type = find_fault(pick.fault);
-    const auto targets = resolve_targets(pick.on, cluster);
-    if (type == nullptr || !targets) continue;
-    if (type->destructive && !cluster.disposable) {
-      lines.push_back(
-          fmt::format("{}: {} may destroy data: a soak picks it only on a cluster marked "
-                      "`disposable: true`",
-                      pick.place, type->name));
-      continue;
-    }
-    FaultStep step;
-    step.fault = pick.fault;
-    step.on = pick.on;
-    step.params = pick.params;
-    const auto plan = plan_fault({*cluster.find_node(targets->front()), "unknown", &cluster}, step);
-    if (plan || plan.error().code == Errc::refused) continue;
-    lines.push_back(pick.place + ": " + to_string(plan.error()));
-    only_refused = false;
-  }
+// A plan only carries the boot id along.
+Result<FaultPlan> plan_offline(const FaultStep& step, const std::string& node,
+                               const Cluster& cluster) {
+  return plan_fault({*cluster.find_node(node), "unknown", &cluster}, step);
 }
 
-// The harmless end was tried with the faults; the other one may be beyond what the fault can do.
-void check_worst_level(const Scenario& scenario, const Cluster& cluster,
-                       std::vector<std::string>& lines, bool& only_refused) {
-  const Threshold& threshold = *scenario.threshold;
-  const Scenario worst =
-      scenario_at(scenario, threshold.more_is_worse ? threshold.to : threshold.from);
-  const FaultStep& step = worst.faults[static_cast<std::size_t>(threshold.fault) - 1];
-  const auto targets = resolve_targets(step.on, cluster);
-  if (!targets || targets->empty()) return;
-  const auto plan = plan_fault({*cluster.find_node(targets->front()), "unknown", &cluster}, step);
-  if (plan || plan.error().code == Errc::refused) return;
-  lines.push_back((threshold.place.empty() ? scenario.source.string() : threshold.place) + ": " +
-                  to_string(plan.error()));
-  only_refused = false;
+// For a step that may be refused and skipped at run time. An invalid one never becomes valid.
+void check_is_valid(const FaultStep& step, const std::string& place, const Cluster& cluster,
+                    ScenarioProblems& problems) {
+  const Argv targets = resolve_targets(step.on, cluster).value_or(Argv());
+  if (targets.empty()) return;
+  const auto plan = plan_offline(step, targets.front(), cluster);
+  if (!plan && plan.error().code != Errc::refused) problems.add(place, to_string(plan.error()));
+}
+
+// A typed confirmation covers one supervised fault, not a random draw.
+void check_pick(const SoakPick& pick, const Cluster& cluster, ScenarioProblems& problems) {
+  const FaultType* type = find_fault(pick.fault);
+  if (type == nullptr || !resolve_targets(pick.on, cluster)) return;
+  if (!type->destructive || cluster.disposable)
+    return check_is_valid(pick.as_step(), pick.place, cluster, problems);
+  problems.add(
+      pick.place,
+      pick.fault + " may destroy data: a soak picks it only on a cluster marked `disposable: true`",
+      Errc::refused);
 }
 
 }  // namespace
 
 Status check_fault_plans(const Scenario& scenario, const Cluster& cluster) {
-  std::vector<std::string> lines;
-  bool only_refused = true;
+  ScenarioProblems problems(scenario.source);
   for (FaultStep step : scenario.faults) {
     // Only the nodes know their daemons.
     if (step.for_each == ForEach::daemon) step.params["unit"].text = "any.service";
     ERNSTFALL_TRY(const Selector selector, parse_selector(step.on, cluster));
     std::vector<Error> wrong;
-    for (const std::string& target : selector.candidates) {
-      // A plan only carries the boot id along.
-      auto plan = plan_fault({*cluster.find_node(target), "unknown", &cluster}, step);
-      if (!plan) wrong.push_back(std::move(plan.error()));
-    }
+    for (const std::string& target : selector.candidates)
+      if (auto plan = plan_offline(step, target, cluster); !plan)
+        wrong.push_back(std::move(plan.error()));
     // The node is known only at run time, and the fault may be valid for it.
     if (selector.asks_nodes() && wrong.size() < selector.candidates.size()) continue;
-    for (const Error& error : wrong) {
-      const std::string place = error.code == Errc::refused ? step.on_place : step.place;
-      add_once(lines, (place.empty() ? scenario.source.string() : place) + ": " + to_string(error));
-      only_refused = only_refused && error.code == Errc::refused;
-    }
+    for (const Error& error : wrong)
+      problems.add(error.code == Errc::refused ? step.on_place : step.place, to_string(error),
+                   error.code);
   }
-  if (scenario.threshold) check_worst_level(scenario, cluster, lines, only_refused);
-  if (scenario.soak) check_picks(*scenario.soak, cluster, lines, only_refused);
-  if (lines.empty()) return check_fault_pairs(scenario, cluster);
-  return fail(only_refused ? Errc::refused : Errc::usage, "{}", join(lines, "\n"));
+  // The harmless end was tried with the faults; the other one may be beyond what the fault can do.
+  if (const auto& threshold = scenario.threshold) {
+    const Scenario worst =
+        scenario_at(scenario, threshold->more_is_worse ? threshold->to : threshold->from);
+    check_is_valid(worst.faults[static_cast<std::size_t>(threshold->fault) - 1], threshold->place,
+                   cluster, problems);
+  }
+  if (scenario.soak)
+    for (const SoakPick& pick : scenario.soak->picks) check_pick(pick, cluster, problems);
+  ERNSTFALL_CHECK(problems.status());
+  return check_fault_pairs(scenario, cluster);
 }
 
 }  // namespace ernstfall

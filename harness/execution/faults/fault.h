@@ -6,6 +6,7 @@
 // (tests/unit/execution/faults/contract_test.cpp).
 #pragma once
 
+#include <functional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -41,6 +42,8 @@ struct FaultRequest : FaultTarget {
   const ParamValue& param(std::string_view name) const { return params.at(std::string(name)); }
 };
 
+using Planner = std::function<Result<FaultPlan>(const FaultRequest&)>;
+
 // Eight random hex digits.
 std::string make_token();
 
@@ -69,7 +72,7 @@ struct FaultType {
   std::string_view confirmed_by;
   std::string_view undone_by;
   // Pure. Errc::refused when the target does not allow it.
-  Result<FaultPlan> (*plan)(const FaultRequest&);
+  Planner plan;
   Strain strain = Strain::none;
   bool works_in_docker = false;  // with the programs of K3s' image, and without reaching the host
   bool needs_power_control = false;  // unless the node can be crashed in its place

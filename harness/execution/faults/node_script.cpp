@@ -16,7 +16,7 @@ std::string without_other_steps(std::string_view program, const std::string& cal
   bool in_document = false;
   bool in_other_step = false;
   for (const std::string& line : split(program, '\n')) {
-    const bool begins = !in_document && std::any_of(kSteps.begin(), kSteps.end(), [&](auto step) {
+    const bool begins = !in_document && std::ranges::any_of(kSteps, [&](auto step) {
       return line.starts_with(std::string(step) + "() {") &&
              ("\n" + calls).find("\n" + std::string(step) + " ") == std::string::npos;
     });
@@ -44,9 +44,10 @@ std::string node_script(const NodeProgram& program, const std::string& calls,
 FaultPlan plan_scripts(const FaultTarget& target, const NodeProgram& program, Argv args,
                        std::string intended, std::string effect) {
   const std::string& node = target.node.name;
-  const auto does = [&](std::string words, const std::string& step, const std::string& calls) {
-    return ScriptAction{std::move(words), node, target.token, node_script(program, calls, step),
-                        args};
+  const auto does = [&](std::string words, const std::string& step, const std::string& calls,
+                        Nanos limit) {
+    return ScriptAction{
+        std::move(words), node, target.token, node_script(program, calls, step), args, limit};
   };
   const auto sees = [&](std::string what, const std::string& calls) {
     return ScriptSees{std::move(what), node, target.token, node_script(program, calls), args};
@@ -54,9 +55,10 @@ FaultPlan plan_scripts(const FaultTarget& target, const NodeProgram& program, Ar
   FaultPlan plan;
   plan.intended = std::move(intended);
   plan.preconditions = {sees("the fault can be applied", "ready \"$@\"")};
-  plan.apply = {does("begin the fault", "apply", "apply \"$@\"")};
+  plan.apply = {does("begin the fault", "apply", "apply \"$@\"", program.apply_max)};
   plan.confirm = {sees(std::move(effect), "confirm \"$@\"")};
-  const ScriptAction undo = does("end the fault", "undo", "take_turn\nundo \"$@\"");
+  const ScriptAction undo =
+      does("end the fault", "undo", "take_turn\nundo \"$@\"", program.undo_max);
   const ScriptSees undone = sees("nothing of the effect is left", "undone \"$@\"");
   plan.undo = {undo};
   plan.undone = {undone};
@@ -69,6 +71,16 @@ FaultPlan plan_scripts(const FaultTarget& target, const NodeProgram& program, Ar
   plan.disarmed = {
       ScriptSees{"no mark is left", node, target.token, node_script(common, "no_mark"), {}}};
   return plan;
+}
+
+Planner script_on(Result<std::string> (*subject)(const FaultRequest&), std::string_view program,
+                  const char* intended, const char* effect) {
+  return [=](const FaultRequest& fault) -> Result<FaultPlan> {
+    ERNSTFALL_TRY(const std::string it, subject(fault));
+    return plan_scripts(fault, {program}, {it},
+                        fmt::format(fmt::runtime(intended), it, fault.node.name),
+                        fmt::format(fmt::runtime(effect), it, fault.node.name));
+  };
 }
 
 ScriptSees own_kernel(const FaultTarget& target) {

@@ -13,12 +13,19 @@ namespace ernstfall {
 struct NodeProgram {
   std::string_view text;         // embedded::net_shape_sh
   bool survives_reboot = false;  // if the fault does, so must its undo and the undo's data
+  Nanos apply_max = ScriptAction().timeout;
+  Nanos undo_max = ScriptAction().timeout;
 };
 
 // Each function of the program as a step of the plan, with the same arguments. `effect` is the
 // confirmed state in words, after "that".
 FaultPlan plan_scripts(const FaultTarget& target, const NodeProgram& program, Argv args,
                        std::string intended, std::string effect);
+
+// The simplest fault: a program whose one argument is what `subject` says. In the words, {0} is that
+// and {1} the node.
+Planner script_on(Result<std::string> (*subject)(const FaultRequest&), std::string_view program,
+                  const char* intended, const char* effect);
 
 // Checks it is not a container.
 ScriptSees own_kernel(const FaultTarget& target);

@@ -7,11 +7,8 @@ Answers ask_sections(const NodeSet& nodes, const std::string& node, std::string_
                      const Argv& args, Deadline deadline, const std::stop_token& stop) {
   Remote* remote = nodes.remote(node);
   if (remote == nullptr) return Answers(Error{Errc::unreachable, "nobody can reach it", {}});
-  RemoteCommand command;
-  command.argv = {"sh", "-s"};
-  command.argv.insert(command.argv.end(), args.begin(), args.end());
-  command.stdin_text = with_time_scale(program, nodes.cluster().time_scale);
-  command.max_output_bytes = 16U << 20U;
+  const RemoteCommand command{with_more({"sh", "-s"}, args),
+                              with_time_scale(program, nodes.cluster().time_scale), 16U << 20U};
   const auto result = remote->exec(command, deadline, stop);
   if (!result) return Answers(result.error());
   return Answers(std::string_view(result->out));

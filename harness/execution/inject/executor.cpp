@@ -1,12 +1,12 @@
 // executor: performs actions through Remote and Power, and polls for observations.
 #include "harness/execution/inject/executor.h"
 
-#include <charconv>
 #include <variant>
 
 #include "harness/execution/faults/node_script.h"
 #include "harness/execution/inject/large_upload.h"
 #include "harness/execution/inject/refused_login.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/core/threads.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
@@ -47,18 +47,15 @@ Result<std::unique_ptr<NodeSet>> NodeSet::open(const Cluster& cluster, const Wor
 
 NodeSet::NodeSet(const Cluster& cluster, std::map<std::string, std::unique_ptr<Remote>> remotes,
                  std::map<std::string, std::unique_ptr<Power>> powers, const World& world)
-    : cluster_(cluster), world_(world) {
-  for (auto& [name, remote] : remotes) remotes_.emplace(name, std::move(remote));
-  for (auto& [name, power] : powers) powers_.emplace(name, std::move(power));
-}
+    : cluster_(cluster), world_(world), remotes_(std::move(remotes)), powers_(std::move(powers)) {}
 
 Remote* NodeSet::remote(std::string_view node) const {
-  const auto it = remotes_.find(node);
+  const auto it = remotes_.find(std::string(node));
   return it == remotes_.end() ? nullptr : it->second.get();
 }
 
 Power* NodeSet::power(std::string_view node) const {
-  const auto it = powers_.find(node);
+  const auto it = powers_.find(std::string(node));
   return it == powers_.end() ? nullptr : it->second.get();
 }
 
@@ -101,9 +98,8 @@ Result<std::string> Executor::output_of(const std::string& node, const std::stri
 Result<std::string> Executor::run_script(const std::string& node, const std::string& token,
                                          const std::string& script, const Argv& args,
                                          Deadline deadline, const std::stop_token& stop) {
-  Argv all{token};
-  all.insert(all.end(), args.begin(), args.end());
-  ERNSTFALL_TRY(const std::string out, output_of(node, script, all, deadline, stop));
+  ERNSTFALL_TRY(const std::string out,
+                output_of(node, script, with_more({token}, args), deadline, stop));
   const std::string_view said = trim(out);
   return std::string(said.substr(0, said.find('\n')));
 }
@@ -112,10 +108,8 @@ Result<Executor::Begun> Executor::begin(const ScriptAction& action,
                                         std::optional<std::int64_t> at_ns,
                                         const std::stop_token& stop) {
   ERNSTFALL_CHECK(still_wanted(action, stop));
-  Argv all;
-  if (at_ns) all.push_back("at:" + std::to_string(*at_ns));
-  all.push_back(action.token);
-  all.insert(all.end(), action.args.begin(), action.args.end());
+  Argv all = with_more({action.token}, action.args);
+  if (at_ns) all.insert(all.begin(), "at:" + std::to_string(*at_ns));
   ERNSTFALL_TRY(const std::string out, output_of(action.node, action.script, all,
                                                  Deadline::after(scaled(action.timeout)), stop));
   Begun begun;
@@ -125,10 +119,8 @@ Result<Executor::Begun> Executor::begin(const ScriptAction& action,
       if (begun.said.empty()) begun.said = std::string(trim(line));
       continue;
     }
-    const std::string_view digits = trim(std::string_view(line).substr(mark.size()));
-    std::int64_t at = 0;
-    const auto [end, ec] = std::from_chars(digits.data(), digits.data() + digits.size(), at);
-    if (ec == std::errc() && end == digits.data() + digits.size()) begun.begun_ns = at;
+    if (const auto at = parse_number<std::int64_t>(trim(line.substr(mark.size()))))
+      begun.begun_ns = at;
   }
   return begun;
 }
@@ -215,8 +207,7 @@ Executor::Heard Executor::listen_to(const std::string& node, Deadline deadline,
       heard.sign = remote->knock(deadline, answered);
   });
   heard.boot_id = boot_id(node, deadline, stop);
-  knock.request_stop();
-  knock.join();
+  knock.stop();
   return heard;
 }
 

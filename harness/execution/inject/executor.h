@@ -35,8 +35,8 @@ class NodeSet {
  private:
   const Cluster& cluster_;
   const World& world_;
-  std::map<std::string, std::unique_ptr<Remote>, std::less<>> remotes_;
-  std::map<std::string, std::unique_ptr<Power>, std::less<>> powers_;
+  std::map<std::string, std::unique_ptr<Remote>> remotes_;
+  std::map<std::string, std::unique_ptr<Power>> powers_;
   std::function<bool()> allowed_ = [] { return true; };
 };
 

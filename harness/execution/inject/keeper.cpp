@@ -7,11 +7,11 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "harness/execution/inject/journal.h"
 #include "harness/foundation/core/files.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/core/threads.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/process/process.h"
@@ -74,11 +74,9 @@ class LocalKeeper final : public Keeper {
 
   Status disarm(Deadline deadline) override {
     ERNSTFALL_CHECK(ask_keeper_to_end(run_));
-    while (process_alive(armed_.pid, armed_.start_ticks)) {
-      if (deadline.expired())
-        return fail(Errc::timeout, "the supervisor (pid {}) does not stop", armed_.pid);
-      sleep_until(deadline.at_most(std::chrono::milliseconds(20)), {});
-    }
+    const auto has_ended = [this] { return !process_alive(armed_.pid, armed_.start_ticks); };
+    if (!poll_until(deadline, std::chrono::milliseconds(20), {}, has_ended))
+      return fail(Errc::timeout, "the supervisor (pid {}) does not stop", armed_.pid);
     // Reap it: a search with many runs must not leave a zombie for each.
     (void)::waitpid(armed_.pid, nullptr, WNOHANG);
     return {};
@@ -91,12 +89,9 @@ class LocalKeeper final : public Keeper {
 };
 
 Nanos heartbeat_age(const fs::path& run) {
-  const auto text = read_file(heartbeat_path(run), 64);
-  std::int64_t then = 0;
-  if (!text) return Nanos::max();
-  if (std::from_chars(text->data(), text->data() + text->size(), then).ec != std::errc())
-    return Nanos::max();
-  return Nanos(steady_ns() - then);
+  const auto then =
+      parse_number<std::int64_t>(trim(read_file(heartbeat_path(run), 64).value_or("")));
+  return then ? Nanos(steady_ns() - *then) : Nanos::max();
 }
 
 bool run_has_ended(const fs::path& run) {

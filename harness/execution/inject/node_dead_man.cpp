@@ -5,6 +5,7 @@
 #include "harness/execution/faults/node_script.h"
 #include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/parallel.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/core/threads.h"
 #include "harness/foundation/core/units.h"
 
@@ -15,9 +16,7 @@ constexpr Nanos kArmAskMax = std::chrono::seconds(20);  // scaled
 
 // A script as a file on the node: its arguments are set in its first line.
 std::string script_file(const std::string& script, const std::string& token, const Argv& args) {
-  Argv all{"set", "--", token};
-  all.insert(all.end(), args.begin(), args.end());
-  return shell_quote(all) + "\n" + script;
+  return shell_quote(with_more({"set", "--", token}, args)) + "\n" + script;
 }
 
 struct Files {

@@ -55,12 +55,10 @@ class PowerSwitch {
   virtual std::string describe() const = 0;
 };
 
-std::unique_ptr<PowerSwitch> make_libvirt_switch(const PowerConfig& config);
 std::unique_ptr<PowerSwitch> make_netcup_switch(const PowerConfig& config);
 std::unique_ptr<PowerSwitch> make_amt_switch(const PowerConfig& config);
 std::unique_ptr<PowerSwitch> make_redfish_switch(const PowerConfig& config);
 std::unique_ptr<PowerSwitch> make_ipmi_switch(const PowerConfig& config);
-std::unique_ptr<PowerSwitch> make_docker_switch(const std::string& container);
 
 // Switches only if needed, and polls until done. Errors name the node and the control.
 std::unique_ptr<Power> confirm_power(std::string node, std::unique_ptr<PowerSwitch> power_switch,

@@ -1,9 +1,9 @@
 // power_amt: switches power through Intel AMT: WS-Management over HTTP with digest authentication.
 #include <atomic>
-#include <charconv>
 #include <pugixml.hpp>
 
 #include "harness/execution/inject/power_http.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 namespace {
@@ -123,13 +123,10 @@ class AmtSwitch final : public PowerSwitch {
     if (!is_xml)
       return fail(Errc::protocol, "answered with something that is no XML: \"{}\"",
                   http_.quote(response.body));
-    const std::string text(trim(element(document, wanted).text().get()));
-    int number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (text.empty() || error != std::errc() || end != text.data() + text.size())
-      return fail(Errc::protocol, "the answer has no number {}: \"{}\"", wanted,
-                  http_.quote(response.body));
-    return number;
+    if (const auto number = parse_number<int>(trim(element(document, wanted).text().get())))
+      return *number;
+    return fail(Errc::protocol, "the answer has no number {}: \"{}\"", wanted,
+                http_.quote(response.body));
   }
 
   PowerHttp http_;

@@ -3,6 +3,7 @@
 
 #include "harness/execution/inject/power_http.h"
 #include "harness/foundation/core/json.h"
+#include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
 namespace {
@@ -113,7 +114,7 @@ class RedfishSwitch final : public PowerSwitch {
   // A shutdown is never taken for a power cut.
   Result<std::string> reset_type(const Json& allowed, bool on) const {
     const auto may = [&allowed](const char* type) {
-      return allowed.is_null() || std::find(allowed.begin(), allowed.end(), type) != allowed.end();
+      return allowed.is_null() || contains(allowed, type);
     };
     if (!on && may("ForceOff")) return std::string("ForceOff");
     if (on && may("On")) return std::string("On");

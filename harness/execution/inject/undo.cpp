@@ -67,8 +67,7 @@ class Undoing {
     if (!switched && switched.error().code == Errc::cancelled) return switched;
     Thread again([&](const std::stop_token& back) { keep_switching_on(switched, overdue, back); });
     const Status seen = observe(proof, stop);
-    again.request_stop();
-    again.join();
+    again.stop();
     return seen || switched ? seen : switched;
   }
 

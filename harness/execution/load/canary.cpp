@@ -71,11 +71,8 @@ class LiveCanary final : public BlockCanary {
 
   void stop() override {
     pause();
-    if (thread_.joinable()) {
-      thread_.request_stop();
-      thread_.join();
-    }
-    if (const auto flushed = sync_.stop(); !flushed) note_error(flushed.error());
+    thread_.stop();
+    note(sync_.stop());
   }
 
   Status audit(Deadline deadline, const std::stop_token& stop) override;
@@ -105,11 +102,8 @@ class LiveCanary final : public BlockCanary {
     note(history_.record(source_, kind, fields));
   }
   void note(const Status& status) {
-    if (!status) note_error(status.error());
-  }
-  void note_error(const Error& error) {
     const std::lock_guard lock(mutex_);
-    if (!error_) error_ = error;
+    if (!status && !error_) error_ = status.error();
   }
   void note_trouble(const std::string& node, const std::string& text) {
     const std::lock_guard lock(mutex_);

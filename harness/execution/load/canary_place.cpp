@@ -19,8 +19,8 @@ bool is_plain_path(const std::string& path) {
   if (path.find("//") != std::string::npos) return false;
   for (const std::string& part : split(path, '/'))
     if (part == "." || part == "..") return false;
-  return std::all_of(path.begin(), path.end(),
-                     [](unsigned char c) { return c > ' ' && c != 0x7f && c != '\\'; });
+  return std::ranges::all_of(path,
+                             [](unsigned char c) { return c > ' ' && c != 0x7f && c != '\\'; });
 }
 
 tl::unexpected<Error> canary_refused(const LoadSpec& spec, const std::string& what) {

@@ -6,38 +6,21 @@
 #include <algorithm>
 
 #include "embedded/load.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 namespace {
 
-constexpr std::size_t kMaxAnswerBytes = 1U << 20U;
-
 RemoteCommand run_canary(std::string_view mode, const CanaryPlace& place, const Argv& args) {
-  RemoteCommand command;
-  command.argv = {"perl", "-", std::string(mode), place.path, place.run_id, kCanaryMounts};
-  command.argv.insert(command.argv.end(), args.begin(), args.end());
-  command.stdin_text = embedded::canary_pl;
-  command.max_output_bytes = kMaxAnswerBytes;
-  return command;
-}
-
-// What follows the first `words` words of a line.
-std::string rest_of(const std::string& line, int words) {
-  std::size_t at = 0;
-  for (int i = 0; i < words && at != std::string::npos; ++i) {
-    at = line.find(' ', at);
-    if (at != std::string::npos) ++at;
-  }
-  return at == std::string::npos ? std::string() : line.substr(at);
+  return {
+      with_more({"perl", "-", std::string(mode), place.path, place.run_id, kCanaryMounts}, args),
+      std::string(embedded::canary_pl)};
 }
 
 CanaryFound& found_of(std::vector<CanaryFound>& all, int number) {
-  for (CanaryFound& found : all)
-    if (found.number == number) return found;
-  all.push_back({});
-  all.back().number = number;
-  return all.back();
+  if (!contains(all, &CanaryFound::number, number)) all.emplace_back().number = number;
+  return *find_by(all, &CanaryFound::number, number);
 }
 
 }  // namespace
@@ -111,11 +94,11 @@ std::vector<CanaryFound> parse_canary_found(std::string_view output) {
       if (parse_number(words[3], run.from) && parse_number(words[4], run.to))
         found_of(all, number).runs.push_back(std::move(run));
     } else if (words[0] == "saw") {
-      found_of(all, number).saw = rest_of(line, 2);
+      found_of(all, number).saw = join(std::span(words).subspan(2), " ");
     } else if (words[0] == "end") {
       found_of(all, number).complete = true;
     } else if (words[0] == "problem") {
-      found_of(all, number).problem = rest_of(line, 2);
+      found_of(all, number).problem = join(std::span(words).subspan(2), " ");
     }
   }
   for (CanaryFound& found : all) found.complete = found.complete && found.problem.empty();

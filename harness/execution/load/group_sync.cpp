@@ -2,18 +2,11 @@
 // window.
 #include "harness/execution/load/group_sync.h"
 
-#include <system_error>
-
-#include "harness/foundation/core/threads.h"
-
 namespace ernstfall {
 
 Status GroupSync::start() {
-  try {
-    thread_ = Thread([this] { run(); });
-  } catch (const std::system_error& error) {
-    return fail(Errc::io, "no thread to flush the history: {}", error.what());
-  }
+  ERNSTFALL_TRY(thread_,
+                start_thread("to flush the history", std::bind_front(&GroupSync::run, this)));
   return {};
 }
 
@@ -27,30 +20,20 @@ void GroupSync::request() {
 }
 
 Status GroupSync::stop() {
-  {
-    const std::lock_guard lock(mutex_);
-    ending_ = true;
-  }
-  wake_.notify_all();
-  if (thread_.joinable()) thread_.join();
-  const std::lock_guard lock(mutex_);
-  if (error_) return tl::unexpected(*error_);
-  return {};
+  thread_.stop();
+  return flushed_;
 }
 
-void GroupSync::run() {
+void GroupSync::run(const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
-  while (true) {
-    wake_.wait(lock, [this] { return wanted_ || ending_; });
-    if (!wanted_) return;
+  while (wake_.wait(lock, stop, [this] { return wanted_; })) {
     // Before the flush: what is appended while it runs asks for the next one.
     wanted_ = false;
     lock.unlock();
-    const SteadyTime begun = steady_now();
-    const Status flushed = history_.sync();
+    const Deadline window = Deadline::after(kWindow);
+    if (const Status flushed = history_.sync(); flushed_) flushed_ = flushed;
+    sleep_until(window, stop);
     lock.lock();
-    if (!flushed && !error_) error_ = flushed.error();
-    wake_.wait_until(lock, begun + kWindow, [this] { return ending_; });
   }
 }
 

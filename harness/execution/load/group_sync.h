@@ -2,8 +2,6 @@
 // records with one flush.
 #pragma once
 
-#include <optional>
-
 #include "harness/foundation/core/threads.h"
 #include "harness/foundation/history/history.h"
 
@@ -16,9 +14,6 @@ class GroupSync {
   static constexpr Nanos kWindow = std::chrono::milliseconds(100);
 
   explicit GroupSync(HistoryWriter& history) : history_(history) {}
-  ~GroupSync() { (void)stop(); }
-  GroupSync(const GroupSync&) = delete;
-  GroupSync& operator=(const GroupSync&) = delete;
 
   Status start();
   void request();  // never waits for the disk
@@ -26,14 +21,13 @@ class GroupSync {
   Status stop();
 
  private:
-  void run();
+  void run(const std::stop_token& stop);
 
   HistoryWriter& history_;
   Mutex mutex_;
   Condition wake_;
   bool wanted_ = false;
-  bool ending_ = false;
-  std::optional<Error> error_;
+  Status flushed_;  // only of the thread, until it has ended
   Thread thread_;
 };
 

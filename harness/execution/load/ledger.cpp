@@ -55,7 +55,7 @@ class WebdavLedger final : public Ledger {
   WebdavLedger(const WebdavLedger&) = delete;
   WebdavLedger& operator=(const WebdavLedger&) = delete;
   ~WebdavLedger() override {
-    if (schedule_) schedule_->stop();
+    schedule_.stop();
     (void)book_->close();
   }
 
@@ -66,11 +66,11 @@ class WebdavLedger final : public Ledger {
                      [this](TimeNs slot, TimeNs) {
                        book_->missed(slot, "this machine was late by more than a period");
                      }});
-    ERNSTFALL_TRY(schedule_, Schedule::start(history_.clock(), std::move(tasks)));
+    ERNSTFALL_TRY(schedule_, start_schedule(history_.clock(), std::move(tasks)));
     return {};
   }
 
-  void stop_writing() override { schedule_->stop(); }
+  void stop_writing() override { schedule_.stop(); }
 
   void stop() override {
     stop_writing();
@@ -94,10 +94,6 @@ class WebdavLedger final : public Ledger {
     // A record of a write that the history could not take is as bad as one that was not audited.
     const Status recorded = book_->close();
     return recorded ? read_back : recorded;
-  }
-
-  Status cleanup(Deadline deadline, const std::stop_token& stop) override {
-    return remove_service_folder(http_, service_, run_id_, deadline, stop);
   }
 
  private:
@@ -157,7 +153,7 @@ class WebdavLedger final : public Ledger {
   const std::shared_ptr<LedgerBook> book_;
   const std::shared_ptr<Restraint> restraint_;
   const ServiceTurn turn_;
-  std::unique_ptr<Schedule> schedule_;
+  Thread schedule_;
 };
 
 }  // namespace

@@ -52,8 +52,6 @@ class Ledger {
   // then stays unaudited (nothing is recorded), so that the verdict is unknown and not pass;
   // Errc::timeout says how many those are. `say` hears what it waits for.
   virtual Status audit(Deadline deadline, const std::stop_token& stop, const Say& say = {}) = 0;
-  // Deletes the folder, with everything that anybody put into it.
-  virtual Status cleanup(Deadline deadline, const std::stop_token& stop) = 0;
 };
 
 }  // namespace ernstfall

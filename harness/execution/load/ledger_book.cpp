@@ -25,12 +25,10 @@ Status LedgerBook::append(const LedgerRecord& record) {
 }
 
 Result<std::uint64_t> LedgerBook::begin() {
+  if (!open_.begin()) return fail(Errc::refused, "too many writes of this ledger are in flight");
   std::uint64_t seq = 0;
   {
     const std::lock_guard lock(mutex_);
-    if (in_flight_ >= max_in_flight_)
-      return fail(Errc::refused, "too many writes of this ledger are in flight");
-    ++in_flight_;
     seq = steps_.size();
     steps_.push_back(LedgerStep::invoked);
     answered_at_.push_back(0);
@@ -40,8 +38,7 @@ Result<std::uint64_t> LedgerBook::begin() {
   if (appended) return seq;
   const std::lock_guard lock(mutex_);
   steps_[seq] = LedgerStep::refused;
-  --in_flight_;
-  settled_.notify_all();
+  open_.end();
   return tl::unexpected(appended.error());
 }
 
@@ -53,18 +50,12 @@ void LedgerBook::end(std::uint64_t seq, LedgerStep step, TimeNs at, std::int32_t
   const std::lock_guard lock(mutex_);
   if (known) steps_[seq] = step;
   answered_at_[seq] = at;
-  --in_flight_;
-  settled_.notify_all();
+  open_.end();
 }
 
 void LedgerBook::missed(TimeNs slot, std::string_view why) {
   const TimeNs now = history_.clock().now();
   (void)history_.append(Sample{source_, slot, now, now, Outcome::missed, 0, std::string(why)});
-}
-
-bool LedgerBook::wait_until_idle(Deadline deadline) {
-  std::unique_lock lock(mutex_);
-  return settled_.wait_until(lock, deadline.time(), [this] { return in_flight_ == 0; });
 }
 
 Status LedgerBook::close() {

@@ -10,6 +10,7 @@
 #include "harness/foundation/core/threads.h"
 #include "harness/foundation/history/history.h"
 #include "harness/foundation/http/engine.h"
+#include "probes/restraint.h"
 
 namespace ernstfall {
 
@@ -19,7 +20,7 @@ LedgerStep step_of_answer(const HttpResponse& response);
 class LedgerBook {
  public:
   LedgerBook(HistoryWriter& history, SourceId source, std::size_t max_in_flight)
-      : history_(history), source_(source), max_in_flight_(max_in_flight), sync_(history) {}
+      : history_(history), source_(source), open_(max_in_flight), sync_(history) {}
 
   Status start() { return sync_.start(); }
 
@@ -31,7 +32,7 @@ class LedgerBook {
   void missed(TimeNs slot, std::string_view why);
 
   // False when the deadline passed first.
-  bool wait_until_idle(Deadline deadline);
+  bool wait_until_idle(Deadline deadline) { return open_.wait_for_all(deadline.time()); }
   // Flushes, and ends the flushing. The first error that a record met.
   Status close();
 
@@ -48,11 +49,9 @@ class LedgerBook {
 
   HistoryWriter& history_;
   const SourceId source_;
-  const std::size_t max_in_flight_;
+  OpenRequests open_;
   GroupSync sync_;
   mutable Mutex mutex_;
-  Condition settled_;
-  std::size_t in_flight_ = 0;
   std::vector<LedgerStep> steps_;    // index = seq
   std::vector<TimeNs> answered_at_;  // likewise
   std::optional<Error> error_;

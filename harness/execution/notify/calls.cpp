@@ -14,6 +14,7 @@ namespace {
 using NotifyEvent = NotifyConfig::Event;
 using Kind = NotifyConfig::Kind;
 
+constexpr const char* kBearer = "Authorization: Bearer ";
 constexpr std::size_t kMaxPingBody = 10'000;   // healthchecks keeps no more
 constexpr std::size_t kMaxMessage = 4'000;     // more is an attachment to ntfy
 constexpr double kMaxKumaPingMs = 86'400'000;  // Uptime Kuma refuses the whole push for more
@@ -128,7 +129,11 @@ class CallOf {
   }
 
  private:
-  bool secret_in_url() const { return notify_.url.find("{secret}") != std::string::npos; }
+  NotifyCall with_token(HttpRequest request, const char* header) const {
+    if (!secret_.empty() && notify_.url.find("{secret}") == std::string::npos)
+      request.headers.push_back(header + secret_);
+    return call(std::move(request));
+  }
 
   HttpRequest request(const std::string& method, const std::string& path, std::string body) const {
     HttpRequest request;
@@ -139,22 +144,15 @@ class CallOf {
     request.timeout = notify_.timeout;
     return request;
   }
-  // To a place of an API, which may stand in the URL already.
-  HttpRequest api_request(const std::string& path, std::string body) const {
-    HttpRequest request = this->request("POST", {}, std::move(body));
-    const std::string place = request.url.substr(0, request.url.find('?'));
-    if (!place.ends_with(path)) request.url = below(request.url, path);
-    return request;
-  }
   static NotifyCall call(HttpRequest request, std::vector<NotifyRefusal> refusals = {}) {
     return {std::move(request), std::nullopt, std::move(refusals)};
   }
   static NotifyCall command(Argv argv, std::string text) {
-    ProcessSpec spec;
-    spec.argv = std::move(argv);
-    spec.stdin_text = std::move(text);
-    spec.max_output_bytes = 64U << 10U;
-    return {std::nullopt, std::move(spec), {}};
+    return {
+        std::nullopt,
+        ProcessSpec{
+            .argv = std::move(argv), .stdin_text = std::move(text), .max_output_bytes = 64U << 10U},
+        {}};
   }
 
   NotifyCall as_written() const {
@@ -190,19 +188,15 @@ class CallOf {
     request.headers = {"Title: " + encode_for_header(notice_.title),
                        fmt::format("Priority: {}", urgency + 1),
                        fmt::format("Tags: {}", kTags.at(static_cast<std::size_t>(urgency)))};
-    if (!secret_.empty() && !secret_in_url())
-      request.headers.push_back("Authorization: Bearer " + secret_);
-    return call(std::move(request));
+    return with_token(std::move(request), kBearer);
   }
 
   NotifyCall gotify() const {
-    HttpRequest request = api_request(
-        "/message", dump_json<OrderedJson>({{"title", notice_.title},
-                                            {"message", notice_.text},
-                                            {"priority", 2 * urgency_of(notice_.event)}}));
-    request.headers = {"Content-Type: application/json"};
-    if (!secret_.empty() && !secret_in_url()) request.headers.push_back("X-Gotify-Key: " + secret_);
-    return call(std::move(request));
+    return post_json("/message",
+                     {{"title", notice_.title},
+                      {"message", notice_.text},
+                      {"priority", 2 * urgency_of(notice_.event)}},
+                     "X-Gotify-Key: ");
   }
 
   // Its graph shows the longest time without service.
@@ -289,12 +283,14 @@ class CallOf {
                       {"text", notice_.title + "\n" + notice_.text}});
   }
 
-  NotifyCall post_json(const std::string& path, const OrderedJson& body) const {
-    HttpRequest request = api_request(path, dump_json<OrderedJson>(body));
+  // To a place of an API, which may stand in the URL already.
+  NotifyCall post_json(const std::string& path, const OrderedJson& body,
+                       const char* header = kBearer) const {
+    HttpRequest request = this->request("POST", {}, dump_json<OrderedJson>(body));
+    if (!request.url.substr(0, request.url.find('?')).ends_with(path))
+      request.url = below(request.url, path);
     request.headers = {"Content-Type: application/json"};
-    if (!secret_.empty() && !secret_in_url())
-      request.headers.push_back("Authorization: Bearer " + secret_);
-    return call(std::move(request));
+    return with_token(std::move(request), header);
   }
 
   const NotifyConfig& notify_;

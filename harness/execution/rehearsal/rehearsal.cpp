@@ -134,10 +134,8 @@ NodeCall Rehearsal::on(const std::string& node) const {
   };
 }
 
-Result<Argv> Rehearsal::on_copy(std::string_view script, Argv call, const Argv& more) const {
-  call.insert(call.begin(), "step");
-  call.insert(call.end(), more.begin(), more.end());
-  auto said = on(standby_)(script, call);
+Result<Argv> Rehearsal::on_copy(std::string_view script, const Argv& call, const Argv& more) const {
+  auto said = on(standby_)(script, with_more(with_more({"step"}, call), more));
   // The node kills a step when it ends the rehearsal by itself, and knows why.
   if (!said && said.error().code == Errc::io)
     ERNSTFALL_CHECK(on(standby_)(script, {"still_valid"}));
@@ -322,21 +320,18 @@ Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& file
   return {};
 }
 
-bool Rehearsal::start_service(const OwedFiles& files) {
+Text Rehearsal::why_no_start() const {
   const auto& service = run_.cluster.service;
-  const bool known = service && (service->pods || service->containers || !service->units.empty());
-  if (!known || param("service").number == 0) {
-    record("service", fail_with(Errc::unsupported, known ? Msg::reh_turned_off : Msg::reh_no_units),
-           {{"wanted", false}});
-    return false;
-  }
-  if (service->has_client()) {
-    record("service", fail_with(Errc::unsupported, Msg::reh_no_web_service), {{"wanted", false}});
-    return false;
-  }
-  if (!run_.cluster.further_resources().empty()) {
-    record("service", fail_with(Errc::unsupported, only_first_resource(run_.cluster)),
-           {{"wanted", false}});
+  if (!service || (!service->pods && !service->containers && service->units.empty()))
+    return Msg::reh_no_units;
+  if (param("service").number == 0) return Msg::reh_turned_off;
+  if (service->has_client()) return Msg::reh_no_web_service;
+  return run_.cluster.further_resources().empty() ? Text() : only_first_resource(run_.cluster);
+}
+
+bool Rehearsal::start_service(const OwedFiles& files) {
+  if (const Text why = why_no_start(); !why.empty()) {
+    record("service", fail_with(Errc::unsupported, why), {{"wanted", false}});
     return false;
   }
   nlohmann::json numbers;

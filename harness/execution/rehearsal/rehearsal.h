@@ -15,7 +15,6 @@ void record_rehearsal_step(RunContext& run, const std::string& standby, std::str
 
 // In compare_phase.cpp.
 void compare_standby_disks(RunContext& run, bool every_block);
-
 // In cut_phase.cpp; see Rehearser::cut_power_on_copy().
 Status cut_power_on_standby(RunContext& run, const PlannedStep& before,
                             const std::stop_token& stop);
@@ -42,7 +41,7 @@ class Rehearsal final : public CopyExamination {
                                    std::vector<OwedFiles::File> files) const;
   Result<ServedFiles> served_files() const;
   NodeCall on(const std::string& node) const;
-  Result<Argv> on_copy(std::string_view script, Argv call, const Argv& more = {}) const;
+  Result<Argv> on_copy(std::string_view script, const Argv& call, const Argv& more = {}) const;
   ParamValue param(std::string_view name) const;
   void record(std::string_view step, const Result<Text>& result, nlohmann::json numbers = {});
   Result<std::int64_t> unreplicated_bytes(const std::stop_token& stop) const;
@@ -58,6 +57,7 @@ class Rehearsal final : public CopyExamination {
                               const std::string& sha256) const;
   trial::Site trial_site(const TrialRequest& request, NodeCall copy);
   Status try_upgrade(const TrialRequest& request, const OwedFiles& files);
+  Text why_no_start() const;  // empty: the service is started on the copy
   bool start_service(const OwedFiles& files);
   Status ask_service(OwedFiles& files) const;
 

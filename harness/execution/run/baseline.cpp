@@ -19,7 +19,7 @@ void outlast_page_cache(RunContext& run) {
       std::ranges::any_of(run.scenario.faults, std::bind_front(cuts_power_on_copy, std::cref(run)));
   if (!(run.scenario.outlast_page_cache || cuts_a_copy) || !run.scenario.writes_to_service())
     return;
-  const TimeNs began = run.board->first_acknowledged_at().value_or(run.clock.now());
+  const TimeNs began = run.board->tally().first_acknowledged_at.value_or(run.clock.now());
   const Nanos wanted = page_cache_time(run.plan);
   const Nanos left = wanted - Nanos(run.clock.now() - began);
   if (left <= Nanos()) return;
@@ -102,7 +102,7 @@ bool hold_baseline(RunContext& run) {
     // On a busy node the load may begin long after the first probe, and needs the same time.
     const bool enough = now - run.traffic_began_at >= run.fitted.baseline.count() &&
                         has_enough_answers(*run.board, run.fitted.baseline) &&
-                        run.board->acknowledged_writes() >= writes_needed;
+                        run.board->tally().acknowledged_writes >= writes_needed;
     const Deadline give_up_at = single_failure(*run.board).empty() ? steady_by : second_try_by;
     if ((trouble.empty() ? enough || written_by.expired() : give_up_at.expired()) ||
         !sleep_until(Deadline::after(kLookPeriod), run.stop))

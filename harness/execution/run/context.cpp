@@ -11,9 +11,7 @@ bool RunContext::service_stable() const {
 }
 
 bool RunContext::wait_until_stable(Deadline deadline, const std::stop_token& end) const {
-  while (!service_stable())
-    if (deadline.expired() || !sleep_until(deadline.at_most(kLookPeriod), end)) return false;
-  return true;
+  return poll_until(deadline, kLookPeriod, end, [this] { return service_stable(); });
 }
 
 void RunContext::event(std::string_view kind, const nlohmann::json& fields) {

@@ -73,11 +73,11 @@ Status steady_still(RunContext& run, const PlannedStep& planned, const std::stop
   const TimeNs now = run.clock.now();
   if (run.board->service_stable(now, now - run.steady_at)) return {};
   run.progress.note("what was asked of the nodes disturbed the service: once more");
-  const auto changes = run.board->drbd_changes();
+  const auto changes = run.board->tally().drbd_changes;
   if (!hold_baseline(run))
     return fail(Errc::refused, "the service did not come back to its steady state");
   // That took a while, and DRBD may have changed meanwhile.
-  if (changes && run.board->drbd_changes() == changes)
+  if (changes && run.board->tally().drbd_changes == changes)
     return check_no_package_manager(run.nodes, planned, stop);
   return check_guards_now(run, planned, stop);
 }
@@ -205,8 +205,7 @@ bool while_guarded(RunContext& run, const std::stop_token& stop,
     }
   });
   work(end.get_token());
-  guard.request_stop();
-  guard.join();
+  guard.stop();
   return !ended;
 }
 
@@ -259,7 +258,7 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     ready = run.options.rehearser->cut_power_on_copy(run, planned, stop);
   if (!ready) {
     not_applied(run, planned.step.fault, ready.error(), stop);
-    if (!protection.end(run.within(run.scenario.node_back_max))) return StepEnd::dirty;
+    if (!protection.end(run.scenario.node_back_max)) return StepEnd::dirty;
     return ready.error().code == Errc::cancelled ? StepEnd::stopped : StepEnd::not_seen;
   }
   std::unique_ptr<CopyExamination> rehearsal;
@@ -317,10 +316,8 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     run.phase("undo", rehearsal ? "removing the copy" : "ending " + planned.step.fault);
   }
   const bool is_undone = undo_together(run, targets);
-  protection.outlast_resets();
   // A node that has not come back is not waited for twice.
-  if (!protection.end(run.within(is_undone ? run.scenario.node_back_max : kLastTryMax)) ||
-      !is_undone)
+  if (!protection.end(is_undone ? run.scenario.node_back_max : kLastTryMax) || !is_undone)
     return StepEnd::dirty;
   if (touched)
     run.progress.note(rehearsal ? "confirmed: the copy is gone" : "confirmed: the fault is undone");

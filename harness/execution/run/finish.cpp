@@ -85,7 +85,6 @@ void heal_own_run(RunContext& run) {
   const auto healed = heal_run(run.folder,
                                {.by = Healer::run,
                                 .say = run.say,
-                                .may_wait = [&run] { return !run.stopped(); },
                                 .world = &run.nodes.world(),
                                 .tell = run.options.on_emergency,
                                 .node_back_max = run.scenario.node_back_max},
@@ -121,7 +120,7 @@ void verify(RunContext& run) {
   run.phase("verify", "comparing every node with its state before the run");
   // Users may be served before the API is up again, or before the watch next tries it.
   const Deadline heard = run.within(run.emergency ? Nanos() : kKubernetesBackMax);
-  while (run.board->misses_kubernetes() && !heard.expired())
+  while (run.board->tally().misses_kubernetes && !heard.expired())
     if (!sleep_until(heard.at_most(kLookPeriod), run.stop)) break;
   const std::vector<StateDifference> differences =
       wait_until_same(run.nodes, journal->before(), Footprint(run.cluster, journal->undos),
@@ -174,7 +173,7 @@ void collect(RunContext& run) {
   Nanos cleanup_max = run.volume_is_dead ? Nanos(seconds(1)) : kCollectMax;
   // A long run has written many files, and on a durable volume each removal crosses the line.
   if (!run.volume_is_dead && !run.emergency) cleanup_max += Nanos(run.clock.now()) / 3;
-  if (run.board->broken_files() > 0) keep_evidence(run, run.within(cleanup_max / 2));
+  if (run.board->tally().broken_files > 0) keep_evidence(run, run.within(cleanup_max / 2));
   const auto removed =
       may_leave_files(run) ? run.traffic->cleanup(run.within(cleanup_max)) : Status();
   if (removed) {

@@ -74,12 +74,10 @@ Result<std::vector<SoakEntry>> soak_schedule(const Soak& soak, const Cluster& cl
       entry.lane = lane;
       entry.pause = draw.within(soak.between);
       const Candidate& candidate = candidates[draw.below(candidates.size())];
+      entry.step = candidate.pick->as_step();
       entry.step.fault = std::string(candidate.type->name);
       entry.step.on = draw.nodes(candidate);
-      entry.step.params = candidate.pick->params;
       entry.step.hold = draw.within(soak.hold);
-      entry.step.place = candidate.pick->place;
-      entry.step.on_place = candidate.pick->on_place;
       at += entry.pause;
       if (at >= soak.lasts) break;
       entry.planned_at = at;

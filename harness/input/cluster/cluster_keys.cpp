@@ -3,6 +3,7 @@
 
 #include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
 #include "harness/input/cluster/window.h"
 
 namespace ernstfall {
@@ -27,17 +28,14 @@ void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
       "outage_max", guards.outage_max, Nanos(0),
       {"a fault that awaits a failover is undone after this time, or after its own `hold`",
        "no limit"});
-  if (!keys.writing() || guards.cross_kubelet_limits)
-    keys.boolean(
-        "cross_kubelet_limits", guards.cross_kubelet_limits,
-        "ignore `spare_kubelet` in scenarios: the kubelet may then evict pods and delete images");
-  if (!keys.writing() || guards.lose_unflushed_writes)
-    keys.boolean("lose_unflushed_writes", guards.lose_unflushed_writes,
-                 "begin faults without protecting users first, so that they lose real files");
-  if (!keys.writing() || guards.rely_on_power_control)
-    keys.boolean("rely_on_power_control", guards.rely_on_power_control,
-                 "let nightly runs cut power by the switch, although the node then stays off if "
-                 "Ernstfall's machine fails");
+  keys.flag(
+      "cross_kubelet_limits", guards.cross_kubelet_limits,
+      "ignore `spare_kubelet` in scenarios: the kubelet may then evict pods and delete images");
+  keys.flag("lose_unflushed_writes", guards.lose_unflushed_writes,
+            "begin faults without protecting users first, so that they lose real files");
+  keys.flag("rely_on_power_control", guards.rely_on_power_control,
+            "let nightly runs cut power by the switch, although the node then stays off if "
+            "Ernstfall's machine fails");
   if (!keys.writing() || guards.settle_before_cut != ClusterGuards().settle_before_cut)
     keys.duration("settle_before_cut", guards.settle_before_cut, Nanos(0),
                   "a power cut or crash waits until its node and the service there have been up "
@@ -319,9 +317,7 @@ FileFormat cluster_format() {
 }
 
 std::vector<std::string> Node::addresses() const {
-  std::vector<std::string> all{address};
-  all.insert(all.end(), more_addresses.begin(), more_addresses.end());
-  return all;
+  return with_more({address}, more_addresses);
 }
 
 Node docker_node(const std::string& name, const std::string& container) {

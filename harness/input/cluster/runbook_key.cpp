@@ -39,10 +39,9 @@ void runbook_step_keys(Keys& keys, OperatorStep& step) {
     keys.refuse("run", "run: the name of the command is empty");
   keys.duration("timeout", step.timeout, std::chrono::milliseconds(1), "per attempt");
   keys.integer("attempts", step.attempts, 1, 1000, "one second apart");
-  if (!keys.writing() || step.only_after_move)
-    keys.boolean(
-        "only_after_move", step.only_after_move,
-        "in a cluster file's `steps`: taken only while another node than the file's is Primary");
+  keys.flag(
+      "only_after_move", step.only_after_move,
+      "in a cluster file's `steps`: taken only while another node than the file's is Primary");
 }
 
 void runbook_keys(Keys& keys, Runbook& runbook, const About& steps) {

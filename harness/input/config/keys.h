@@ -90,6 +90,10 @@ class Keys {
   void texts(std::string_view key, std::map<std::string, std::string>& values, const Format& names,
              const Format& format, const About& about);
   void boolean(std::string_view key, bool& value, const About& about);
+  // A boolean that is written only if it is true.
+  void flag(std::string_view key, bool& value, const About& about) {
+    if (value || !writing()) boolean(key, value, about);
+  }
   void integer(std::string_view key, int& value, int min, int max, const About& about);
   void number(std::string_view key, double& value, double min, double max, const About& about);
   void duration(std::string_view key, Nanos& value, Nanos min, const About& about);

@@ -10,10 +10,13 @@ namespace ernstfall {
 namespace routes {
 namespace {
 
-// Whatever its scheme and port, and with one slash at the end.
+// Whatever its scheme and port, and with one slash at the end. No URL parser takes "*" for a host.
 std::string host_and_path(const std::string& url) {
-  const std::size_t path = url.find('/', url.find("//") + 2);
-  std::string text = lower_case(host_of_url(url)) + (path == url.npos ? "" : url.substr(path));
+  const std::size_t host = url.find("//") + 2;
+  const std::size_t path = std::min(url.find('/', host), url.size());
+  const std::string parsed = host_of_url(url);
+  std::string text =
+      lower_case(parsed.empty() ? url.substr(host, path - host) : parsed) + url.substr(path);
   return text.ends_with('/') ? text : text + "/";
 }
 
@@ -79,7 +82,7 @@ struct Routes {
       for (const std::string& prefix : entrance.prefixes) {
         // Some controllers take a regular expression.
         route.url = (entrance.has_tls ? "https://" : "http://") +
-                    host_and_path("//" + host + prefix.substr(0, prefix.find_first_of("(*")));
+                    host_and_path("http://" + host + prefix.substr(0, prefix.find_first_of("(*")));
         all.push_back(route);
       }
   }

@@ -19,7 +19,7 @@ constexpr std::string_view kHealth = "{health}";    // several parameters of a p
 class Fitting {
  public:
   Fitting(const std::filesystem::path& source, const Cluster& cluster)
-      : source_(source.string()), cluster_(cluster) {}
+      : problems_(source), cluster_(cluster) {}
 
   void text(std::string& text, const std::string& place) {
     for (const ScenarioWord& word : scenario_words()) {
@@ -74,15 +74,11 @@ class Fitting {
   }
 
   bool means_primary() const { return means_primary_; }
-  Status status() const {
-    if (lines_.empty()) return {};
-    return fail(Errc::usage, "{}", join(lines_, "\n"));
-  }
+  Status status() const { return problems_.status(); }
 
  private:
   void lacks(const std::string& place, std::string_view word, std::string_view needs) {
-    add_once(lines_, fmt::format("{}: {}: cluster {} has no {}", place.empty() ? source_ : place,
-                                 word, cluster_.name, needs));
+    problems_.add(place, fmt::format("{}: cluster {} has no {}", word, cluster_.name, needs));
   }
 
   void kubernetes_names(OperatorStep& step) const {
@@ -113,9 +109,8 @@ class Fitting {
       params.try_emplace("contains", ParamValue{Kind::text, health.contains});
   }
 
-  const std::string source_;
+  ScenarioProblems problems_;
   const Cluster& cluster_;
-  std::vector<std::string> lines_;
   bool means_primary_ = false;
 };
 

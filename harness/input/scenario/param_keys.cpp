@@ -36,8 +36,8 @@ void read_params(Keys& keys, const CatalogueEntry& entry, Params& params,
       (given ? with : keys)
           .refuse(fmt::format("{} needs the parameter \"{}\"", entry.name, spec.name));
   for (const RemovedParam& removed : kRemovedParams)
-    if (removed.entry == entry.name && !contains(entry.params, &ParamSpec::name, removed.name) &&
-        written.IsMap() && written[std::string(removed.name)].IsDefined())
+    if (!contains(entry.params, &ParamSpec::name, removed.name) && written.IsMap() &&
+        written[std::string(removed.name)].IsDefined())
       with.refuse(removed.name, fmt::format("{} is removed; {}", removed.name, removed.instead));
   with.finish();
 }

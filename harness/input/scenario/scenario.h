@@ -175,6 +175,9 @@ struct SoakPick {
   std::string on_place = {};
 
   bool is_pattern() const { return fault.find('*') != std::string::npos; }
+  FaultStep as_step() const {
+    return {.fault = fault, .on = on, .params = params, .place = place, .on_place = on_place};
+  }
 };
 
 // Faults drawn by the run's seed, one after the other, for a long time; see harness/execution/run/soak.h.
@@ -339,6 +342,19 @@ struct Selector {
 Result<Selector> parse_selector(const std::string& on, const Cluster& cluster);
 // The candidates: every node that `on` may mean.
 Result<std::vector<std::string>> resolve_targets(const std::string& on, const Cluster& cluster);
+// Everything that is wrong with a scenario, each once and at its place, or else at the file.
+class ScenarioProblems {
+ public:
+  explicit ScenarioProblems(const std::filesystem::path& file) : file_(file.string()) {}
+  void add(const std::string& place, const std::string& what, Errc code = Errc::usage);
+  Status status() const;  // Errc::refused only if all of them are
+
+ private:
+  std::string file_;
+  Argv lines_;
+  Errc code_ = Errc::refused;
+};
+
 // Checks that every `on` names something in the cluster, no fault targets a protected node, and a
 // service exists if one is needed. Reports all problems at once, like load_cluster(); Errc::refused
 // if a protected node is the only problem.

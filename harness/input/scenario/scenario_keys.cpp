@@ -27,16 +27,13 @@ void fault_keys(Keys& keys, FaultStep& step, const Catalogue& catalogue,
   target_key(keys, step.on, step.on_place, "a fault",
              required("which nodes; a protected node is refused"));
   hold_keys(keys, step);
-  if (!keys.writing() || step.end_when_recovered)
-    keys.boolean("end_when_recovered", step.end_when_recovered,
-                 "undo early once the service has failed and then been back for `stable`");
-  if (!keys.writing() || step.await_takeover)
-    keys.boolean("await_takeover", step.await_takeover,
-                 "if something is set up to take over, hold beyond `hold` until users are served "
-                 "or the failover is well overdue");
-  if (!keys.writing() || step.may_lose_quorum)
-    keys.boolean("may_lose_quorum", step.may_lose_quorum,
-                 "lift the guard `last-quorum`; only on a cluster that is `disposable`");
+  keys.flag("end_when_recovered", step.end_when_recovered,
+            "undo early once the service has failed and then been back for `stable`");
+  keys.flag("await_takeover", step.await_takeover,
+            "if something is set up to take over, hold beyond `hold` until users are served "
+            "or the failover is well overdue");
+  keys.flag("may_lose_quorum", step.may_lose_quorum,
+            "lift the guard `last-quorum`; only on a cluster that is `disposable`");
   keys.duration(
       "at", step.at, Nanos(0),
       {"start this long after the first step, overlapping the others", "after the step before it"});
@@ -172,13 +169,10 @@ void expect_keys(Keys& keys, Expectations& expect) {
   keys.duration(
       "latency_max", expect.latency_max, kTick,
       {"limit on each service probe's p99 latency, during and after the fault", "no limit"});
-  if (!keys.writing() || expect.undisturbed)
-    keys.boolean(
-        "undisturbed", expect.undisturbed,
-        "the node that serves must not be reset or stopped: for events that need no failover");
-  if (!keys.writing() || expect.recovers)
-    keys.boolean("recovers", expect.recovers,
-                 "users must be served again after every step, without a repair: for sweeps");
+  keys.flag("undisturbed", expect.undisturbed,
+            "the node that serves must not be reset or stopped: for events that need no failover");
+  keys.flag("recovers", expect.recovers,
+            "users must be served again after every step, without a repair: for sweeps");
 }
 
 void error_rate_keys(Keys& keys, ErrorRateCondition& rate) {
@@ -285,10 +279,9 @@ void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {
   keys.duration("baseline", scenario.baseline, kTick,
                 "how long the service must be steady before the fault; checked again once the "
                 "fault is prepared");
-  if (!keys.writing() || scenario.outlast_page_cache)
-    keys.boolean("outlast_page_cache", scenario.outlast_page_cache,
-                 "wait until the ledger has run for longer than the targets keep unflushed writes, "
-                 "usually 45 s: only then is the loss window the cluster's");
+  keys.flag("outlast_page_cache", scenario.outlast_page_cache,
+            "wait until the ledger has run for longer than the targets keep unflushed writes, "
+            "usually 45 s: only then is the loss window the cluster's");
   keys.duration("stable", scenario.stable, kTick,
                 "how long the service must stay good to count as recovered");
   keys.duration("settle_max", scenario.settle_max, kTick,

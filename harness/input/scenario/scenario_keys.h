@@ -17,13 +17,12 @@ void param_keys(yaml::Keys& keys, const CatalogueEntry* entry, Params& params,
                 const std::string& varied = {});
 // A parameter that only the scenarios of stored runs may still have.
 struct RemovedParam {
-  std::string_view entry;
   std::string_view name;
   std::string_view instead;
 };
 inline constexpr std::array kRemovedParams{
-    RemovedParam{"http.get", "direct", "use the probe http.direct, with the node as its \"on\""},
-    RemovedParam{"drbd.rehearse", "pause_max", "it had no effect, so delete it"}};
+    RemovedParam{"direct", "use the probe http.direct, with the node as its \"on\""},
+    RemovedParam{"pause_max", "it had no effect, so delete it"}};
 
 // For editors: the entry's name (the value of `key`) determines its parameters, and whether it has
 // an `on` unless that is always required.

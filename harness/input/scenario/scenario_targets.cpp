@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/input/scenario/scenario.h"
 
 namespace ernstfall {
@@ -24,16 +25,13 @@ bool says(const std::string& item, const Node& node) {
 // Words of the same kind that would have meant something, in file order.
 std::vector<std::string> names_like(const std::string& item, const Cluster& cluster) {
   std::vector<std::string> names;
-  const auto add = [&names](const std::string& name) {
-    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
-  };
   for (const Node& node : cluster.nodes) {
     if (item.starts_with("role:"))
-      for (const std::string& role : node.roles) add("role:" + role);
+      for (const std::string& role : node.roles) add_once(names, "role:" + role);
     else if (item.starts_with("label:"))
-      for (const auto& [key, value] : node.labels) add("label:" + key + "=" + value);
+      for (const auto& [key, value] : node.labels) add_once(names, "label:" + key + "=" + value);
     else
-      add(node.name);
+      add_once(names, node.name);
   }
   return names;
 }
@@ -114,94 +112,53 @@ Result<std::vector<std::string>> resolve_targets(const std::string& on, const Cl
   return selector.candidates;
 }
 
-namespace {
+void ScenarioProblems::add(const std::string& place, const std::string& what, Errc code) {
+  if (code != Errc::refused) code_ = Errc::usage;
+  add_once(lines_, (place.empty() ? file_ : place) + ": " + what);
+}
 
-class Fit {
- public:
-  Fit(const Scenario& scenario, const Cluster& cluster) : scenario_(scenario), cluster_(cluster) {}
-
-  void check_fault(const FaultStep& step) {
-    const auto targets = check_on(step.on, step.on_place, step.fault);
-    for (const std::string& target : targets)
-      if (cluster_.find_node(target)->is_protected)
-        add(Errc::refused, step.on_place,
-            fmt::format("{} aims at {}, which the cluster file protects from every fault",
-                        step.fault, target));
-  }
-  std::vector<std::string> check_on(const std::string& on, const std::string& place,
-                                    const std::string& what) {
-    auto targets = resolve_targets(on, cluster_);
-    if (targets) return *targets;
-    add(Errc::usage, place, what + ": " + targets.error().what);
-    return {};
-  }
-  void check_step(const OperatorStep& step) {
-    check_on(step.on, step.place, "operator step \"" + step.name + "\"");
-  }
-  void check_service(const std::string& what, const std::string& place) {
-    if (!cluster_.service)
-      add(Errc::usage, place,
-          fmt::format("{} asks the service, and cluster {} has no \"service\"", what,
-                      cluster_.name));
-  }
-  void check_drbd(const std::string& what, const std::string& place) {
-    if (!cluster_.drbd)
-      add(Errc::usage, place,
-          fmt::format("{} writes to the replicated volume, and cluster {} has no \"drbd\"", what,
-                      cluster_.name));
-  }
-  void check_metric(const MetricCondition& metric) {
-    if (!cluster_.prometheus)
-      add(Errc::usage, metric.place,
-          fmt::format("stop_when asks Prometheus, and cluster {} has no \"prometheus\"",
-                      cluster_.name));
-  }
-  Status status() const {
-    if (lines_.empty()) return {};
-    return fail(worst_, "{}", join(lines_, "\n"));
-  }
-
- private:
-  void add(Errc code, const std::string& place, const std::string& message) {
-    if (code == Errc::usage) worst_ = Errc::usage;
-    lines_.push_back((place.empty() ? scenario_.source.string() : place) + ": " + message);
-  }
-
-  const Scenario& scenario_;
-  const Cluster& cluster_;
-  Errc worst_ = Errc::refused;
-  std::vector<std::string> lines_;
-};
-
-}  // namespace
+Status ScenarioProblems::status() const {
+  return lines_.empty() ? Status() : fail(code_, "{}", join(lines_, "\n"));
+}
 
 Status check_scenario_against_cluster(const Scenario& scenario, const Cluster& cluster) {
-  Fit fit(scenario, cluster);
-  for (const FaultStep& step : scenario.faults) fit.check_fault(step);
+  ScenarioProblems problems(scenario.source);
+  const auto check_on = [&](const std::string& on, const std::string& place,
+                            const std::string& what) {
+    const auto targets = resolve_targets(on, cluster);
+    if (!targets) problems.add(place, what + ": " + targets.error().what);
+    return targets.value_or(Argv());
+  };
+  const auto lacks = [&](const std::string& place, const std::string& who, const char* key) {
+    problems.add(place, fmt::format("{}, and cluster {} has no \"{}\"", who, cluster.name, key));
+  };
+  std::vector<FaultStep> faults = scenario.faults;
   if (scenario.soak)
-    for (const SoakPick& pick : scenario.soak->picks) {
-      FaultStep step;
-      step.fault = pick.fault;
-      step.on = pick.on;
-      step.on_place = pick.on_place;
-      fit.check_fault(step);
-    }
-  if (scenario.stop_when.metric) fit.check_metric(*scenario.stop_when.metric);
-  for (const ProbeSpec& probe : scenario.probes) {
-    if (probe.on.empty())
-      fit.check_service(probe.probe, probe.place);
-    else
-      fit.check_on(probe.on, probe.place, probe.probe);
-  }
+    for (const SoakPick& pick : scenario.soak->picks) faults.push_back(pick.as_step());
+  for (const FaultStep& step : faults)
+    for (const std::string& target : check_on(step.on, step.on_place, step.fault))
+      if (cluster.find_node(target)->is_protected)
+        problems.add(step.on_place,
+                     fmt::format("{} aims at {}, which the cluster file protects from every fault",
+                                 step.fault, target),
+                     Errc::refused);
+  if (scenario.stop_when.metric && !cluster.prometheus)
+    lacks(scenario.stop_when.metric->place, "stop_when asks Prometheus", "prometheus");
+  for (const ProbeSpec& probe : scenario.probes)
+    if (!probe.on.empty())
+      check_on(probe.on, probe.place, probe.probe);
+    else if (!cluster.service)
+      lacks(probe.place, probe.probe + " asks the service", "service");
   for (const LoadSpec& load : scenario.loads)
-    if (load.on_volume)
-      fit.check_drbd(load.load, load.place);
-    else
-      fit.check_service(load.load, load.place);
+    if (load.on_volume && !cluster.drbd)
+      lacks(load.place, load.load + " writes to the replicated volume", "drbd");
+    else if (!load.on_volume && !cluster.service)
+      lacks(load.place, load.load + " asks the service", "service");
   if (scenario.attended)
     for (const auto* steps : {&scenario.attended->steps, &scenario.attended->restore})
-      for (const OperatorStep& step : *steps) fit.check_step(step);
-  return fit.status();
+      for (const OperatorStep& step : *steps)
+        check_on(step.on, step.place, "operator step \"" + step.name + "\"");
+  return problems.status();
 }
 
 }  // namespace ernstfall

@@ -2,7 +2,6 @@
 #include "harness/input/scenario/stored_scenario.h"
 
 #include "harness/foundation/core/files.h"
-#include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/step_secrets.h"
 #include "harness/input/cluster/stored_cluster.h"
 #include "harness/input/scenario/scenario_keys.h"
@@ -16,14 +15,15 @@ Result<Scenario> parse_stored_scenario(const std::string& text, const std::files
                                        Catalogue catalogue) {
   for (const RemovedParam& removed : kRemovedParams)
     for (auto* entries : {&catalogue.faults, &catalogue.probes})
-      if (CatalogueEntry* entry = find_by(*entries, &CatalogueEntry::name, removed.entry))
-        entry->params.push_back({removed.name, ParamValue::Kind::text, "", false, ""});
+      for (CatalogueEntry& entry : *entries)
+        entry.params.push_back({removed.name, ParamValue::Kind::text, "", false, ""});
   ERNSTFALL_TRY(Scenario scenario, parse_scenario(text, file, catalogue));
   for (FaultStep& step : scenario.faults) step.params.erase("pause_max");
   for (ProbeSpec& probe : scenario.probes)
     if (const auto direct = probe.params.extract("direct");
         direct && !direct.mapped().text.empty()) {
-      probe.probe = "http.direct";
+      // The parameter became a probe of the same family.
+      probe.probe = split(probe.probe, '.').front() + "." + direct.key();
       probe.on = direct.mapped().text;
     }
   return scenario;

@@ -113,10 +113,9 @@ void threshold_keys(Keys& keys, Threshold& threshold, Scenario& scenario,
   keys.text("resolution", threshold.resolution, level,
             required("step size: in the parameter's unit; with `scale: log` a percentage of the "
                      "value, 1% or more. 4 to 10,000 steps"));
-  if (!keys.writing() || threshold.fit)
-    keys.boolean("fit", threshold.fit,
-                 "when the search begins, let `from` and `to` follow the node's disk, memory, "
-                 "CPUs or link, and lengthen `hold` to what the effect needs");
+  keys.flag("fit", threshold.fit,
+            "when the search begins, let `from` and `to` follow the node's disk, memory, "
+            "CPUs or link, and lengthen `hold` to what the effect needs");
   keys.choice("scale", threshold.log, {"linear", "log"}, "or `log`");
   keys.choice("worse", threshold.more_is_worse, {"less", "more"},
               "or `less`: which end of the range is the harmful one");

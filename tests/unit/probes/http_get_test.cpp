@@ -2,7 +2,6 @@
 #include <curl/curl.h>
 #include <gmock/gmock.h>
 
-#include "probes/http_direct.h"
 #include "probes/service_request.h"
 #include "tests/mocks/http_server.h"
 #include "tests/unit/probes/http_testing.h"

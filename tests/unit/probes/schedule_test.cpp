@@ -59,9 +59,9 @@ TEST(Schedule, EverySlotIsOnTheGridAndAccountedFor) {
   Diary fast(clock, milliseconds(2));
   Diary slow(clock, milliseconds(7));
   const TimeNs before = clock.now();
-  const auto schedule = *Schedule::start(clock, {fast.task(), slow.task()});
+  Thread schedule = *start_schedule(clock, {fast.task(), slow.task()});
   ASSERT_TRUE(eventually(std::chrono::seconds(30), [&] { return slow.entries().size() >= 20; }));
-  schedule->stop();
+  schedule.stop();
   EXPECT_GE(fast.entries()[0].slot, before);
   EXPECT_EQ(fast.entries()[0].slot, slow.entries()[0].slot);
   fast.expect_grid();
@@ -84,12 +84,12 @@ TEST(Schedule, AStallIsRecordedAndNeverFollowedByABurst) {
                                 end = clock.now();
                               },
                               [](TimeNs, TimeNs) {}};
-  const auto schedule = *Schedule::start(clock, {diary.task(), blocker});
+  Thread schedule = *start_schedule(clock, {diary.task(), blocker});
   ASSERT_TRUE(eventually(std::chrono::seconds(30), [&] {
     const auto entries = diary.entries();
     return end > 0 && !entries.empty() && entries.back().slot > end;
   }));
-  schedule->stop();
+  schedule.stop();
   diary.expect_grid();
   int missed = 0;
   for (const Entry& entry : diary.entries()) {
@@ -104,10 +104,10 @@ TEST(Schedule, AStallIsRecordedAndNeverFollowedByABurst) {
 TEST(Schedule, StopDoesNotWaitForTheNextSlot) {
   const RunClock clock;
   Diary diary(clock, hours(10));
-  const auto schedule = *Schedule::start(clock, {diary.task()});
+  Thread schedule = *start_schedule(clock, {diary.task()});
   ASSERT_TRUE(eventually(std::chrono::seconds(30), [&] { return diary.entries().size() == 1; }));
-  schedule->stop();
-  schedule->stop();  // again is harmless
+  schedule.stop();
+  schedule.stop();  // again is harmless
   EXPECT_EQ(diary.entries().size(), 1U);
 }
 
@@ -122,19 +122,19 @@ TEST(Schedule, StopReturnsAfterTheLastFire) {
                              left = true;
                            },
                            [](TimeNs, TimeNs) {}};
-  const auto schedule = *Schedule::start(clock, {slow});
+  Thread schedule = *start_schedule(clock, {slow});
   entered.get_future().get();
-  schedule->stop();
+  schedule.stop();
   EXPECT_TRUE(left);
 }
 
 TEST(Schedule, NoTasksAndNoPeriod) {
   const RunClock clock;
-  const auto empty = Schedule::start(clock, {});
+  auto empty = start_schedule(clock, {});
   ASSERT_TRUE(empty);
-  (*empty)->stop();
+  empty->stop();
   Diary diary(clock, Nanos(0));
-  EXPECT_FALSE(Schedule::start(clock, {diary.task()}));
+  EXPECT_FALSE(start_schedule(clock, {diary.task()}));
 }
 
 }  // namespace

@@ -98,11 +98,10 @@ Result<FaultPlan> plan_thin_full(const FaultRequest& fault) {
                 name);
   if (max.number < 1)
     return fail(Errc::usage, "disk.thin-full: max is \"{}\"; expected at least 1B", max.text);
-  FaultPlan plan = plan_scripts(
-      fault, {embedded::disk_thin_full_sh, true}, {name, fmt::format("{:.0f}", max.number)},
-      "take every free block of the thin pool of " + name, "the thin pool of " + name + " is full");
-  std::get<ScriptAction>(plan.apply.front()).timeout = std::chrono::minutes(10);
-  return plan;
+  return plan_scripts(fault, {embedded::disk_thin_full_sh, true, std::chrono::minutes(10)},
+                      {name, fmt::format("{:.0f}", max.number)},
+                      "take every free block of the thin pool of " + name,
+                      "the thin pool of " + name + " is full");
 }
 
 }  // namespace

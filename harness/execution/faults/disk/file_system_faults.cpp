@@ -21,39 +21,21 @@ Result<FaultPlan> plan_fill(const FaultRequest& fault) {
                   fmt::format("{:.0f}", leave.number)};
   const std::string words = by_rest ? fmt::format("{} until {} are left", mount, leave.text)
                                     : fmt::format("{} to {}", mount, to.text);
-  FaultPlan plan =
-      plan_scripts(fault, {embedded::disk_fill_sh, true}, with_kubelet_choice(args, fault),
-                   "fill " + words + kubelet_choice_words(fault), mount + " is filled");
-  // Where fallocate is not supported, zeros are written.
-  std::get<ScriptAction>(plan.apply.front()).timeout = std::chrono::minutes(5);
-  return plan;
-}
-
-// disk.freeze: a file system blocks writes without an error: its writers wait.
-Result<FaultPlan> plan_freeze(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string mount, mount_of(fault));
-  return plan_scripts(fault, {embedded::disk_freeze_sh}, {mount}, "freeze " + mount,
-                      "writes to " + mount + " wait");
+  // Where fallocate is not supported, zeros are written, which takes time.
+  return plan_scripts(fault, {embedded::disk_fill_sh, true, std::chrono::minutes(5)},
+                      with_kubelet_choice(args, fault),
+                      "fill " + words + kubelet_choice_words(fault), mount + " is filled");
 }
 
 // disk.inodes: empty files use up a file system's inodes.
 Result<FaultPlan> plan_inodes(const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string mount, mount_of(fault));
   const ParamValue& leave = fault.param("leave");
-  FaultPlan plan =
-      plan_scripts(fault, {embedded::disk_inodes_sh, true}, {mount, leave.text},
-                   fmt::format("use up the inodes of {} until {} are left", mount, leave.text),
-                   mount + " has no more inodes than intended");
-  std::get<ScriptAction>(plan.apply.front()).timeout = std::chrono::minutes(5);
-  std::get<ScriptAction>(plan.undo.front()).timeout = std::chrono::minutes(5);
-  return plan;
-}
-
-// disk.read-only: a file system is remounted read-only, as the kernel does after errors.
-Result<FaultPlan> plan_read_only(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string mount, mount_of(fault));
-  return plan_scripts(fault, {embedded::disk_read_only_sh}, {mount}, "make " + mount + " read-only",
-                      mount + " takes no write");
+  return plan_scripts(
+      fault, {embedded::disk_inodes_sh, true, std::chrono::minutes(5), std::chrono::minutes(5)},
+      {mount, leave.text},
+      fmt::format("use up the inodes of {} until {} are left", mount, leave.text),
+      mount + " has no more inodes than intended");
 }
 
 }  // namespace
@@ -86,7 +68,7 @@ std::vector<FaultType> file_system_faults() {
        .precondition = "a writable file system on a block device, not used by the operating system",
        .confirmed_by = "a new file waits in the kernel",
        .undone_by = "thawed; proven by a new file",
-       .plan = plan_freeze,
+       .plan = script_on(mount_of, embedded::disk_freeze_sh, "freeze {0}", "writes to {0} wait"),
        .traits = {FaultTrait::disk_fails}},
 
       {.name = "disk.inodes",
@@ -107,7 +89,8 @@ std::vector<FaultType> file_system_faults() {
        .precondition = "a writable file system on a block device where no file is open for writing",
        .confirmed_by = "a new file cannot be made: EROFS",
        .undone_by = "remounted with the original options; proven by them and by a new file",
-       .plan = plan_read_only,
+       .plan = script_on(mount_of, embedded::disk_read_only_sh, "make {0} read-only",
+                         "{0} takes no write"),
        .traits = {FaultTrait::disk_fails}},
   };
 }

@@ -42,7 +42,7 @@ Result<std::string> resource_of(const FaultRequest& fault) {
 // A Secondary is cut off and promoted while its peer is Primary: from then on there are two
 // histories. The undo discards only the named node's history. With `force` its data is outdated
 // first.
-Result<FaultPlan> plan_second_primary(const FaultRequest& fault, bool force) {
+Result<FaultPlan> plan_second_primary(bool force, const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string res, resource_of(fault));
   const auto& drbd = fault.cluster->drbd;
   if (!drbd || drbd->resource != res || drbd->nodes.size() != 2)
@@ -71,68 +71,6 @@ Result<FaultPlan> plan_corrupt(const FaultRequest& fault) {
       fault, {embedded::drbd_corrupt_sh, true}, {res, blocks.text},
       fmt::format("invert {} blocks of 4 KiB below {} on {}", blocks.text, res, fault.node.name),
       "blocks below " + res + " are corrupted");
-}
-
-// drbd.detach: a node loses its backing disk and continues on its peer's.
-Result<FaultPlan> plan_detach(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string res, resource_of(fault));
-  return plan_scripts(fault, {embedded::drbd_detach_sh}, {res},
-                      "detach the disk of " + res + " on " + fault.node.name,
-                      res + " has no disk here");
-}
-
-// drbd.disconnect: replication stops by command, as after a failed authentication or an operator
-// error.
-Result<FaultPlan> plan_disconnect(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string res, resource_of(fault));
-  return plan_scripts(fault, {embedded::drbd_disconnect_sh}, {res},
-                      "disconnect " + res + " on " + fault.node.name,
-                      res + " is cut from its peers");
-}
-
-// drbd.down: a replica is switched off on its node: the other one is alone.
-Result<FaultPlan> plan_down(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string res, resource_of(fault));
-  return plan_scripts(fault, {embedded::drbd_down_sh}, {res},
-                      "switch " + res + " off on " + fault.node.name, res + " is down");
-}
-
-// drbd.force-primary: a cut-off Secondary with outdated data is promoted by force, while its peer
-// is Primary.
-Result<FaultPlan> plan_force_primary(const FaultRequest& fault) {
-  return plan_second_primary(fault, true);
-}
-
-// drbd.outdate: a Secondary knows that its data is old, and refuses to be promoted.
-Result<FaultPlan> plan_outdate(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string res, resource_of(fault));
-  return plan_scripts(fault, {embedded::drbd_outdate_sh}, {res},
-                      "cut " + res + " off and outdate it on " + fault.node.name,
-                      res + " refuses to become Primary");
-}
-
-// drbd.pause-sync: no resync runs: a replica that is behind stays behind.
-Result<FaultPlan> plan_pause_sync(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string res, resource_of(fault));
-  return plan_scripts(fault, {embedded::drbd_pause_sync_sh}, {res},
-                      "pause every resync of " + res + " on " + fault.node.name,
-                      "a resync of " + res + " cannot run");
-}
-
-// drbd.quorum-loss: a node is left without the members that make its quorum: it must stop writing.
-//
-// Only DRBD's own connections are cut, all of them: the network, SSH and Kubernetes stay whole.
-// Two things decide whether DRBD then says `quorum:no`, and both are here:
-//   * without --force a disconnect is agreed on: the peer outdates itself, and a node that knows
-//     all others to be outdated keeps its quorum (the last man standing);
-//   * of a Primary that still has quorum through others, a peer with a disk that goes away is
-//     outdated as well. So the diskless members, whose votes only break ties, go first.
-Result<FaultPlan> plan_quorum_loss(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string res, resource_of(fault));
-  return plan_scripts(
-      fault, {embedded::drbd_quorum_loss_sh}, {res},
-      "cut " + res + " on " + fault.node.name + " off from every member of its quorum",
-      res + " has no quorum on " + fault.node.name);
 }
 
 // drbd.rehearse: a standby gets a copy of its data, on which harness/execution/rehearsal tries a failover.
@@ -168,11 +106,6 @@ Result<FaultPlan> plan_rehearse(const FaultRequest& fault) {
   return plan;
 }
 
-// drbd.split-brain: two Primaries that cannot see each other, each with writes of its own.
-Result<FaultPlan> plan_split_brain(const FaultRequest& fault) {
-  return plan_second_primary(fault, false);
-}
-
 }  // namespace
 }  // namespace drbd
 
@@ -202,7 +135,8 @@ std::vector<FaultType> drbd_faults() {
                        "its configuration file",
        .confirmed_by = "DRBD says Diskless, and the disk is not in use",
        .undone_by = "attached again; proven when every disk is UpToDate or in its resync",
-       .plan = plan_detach,
+       .plan = script_on(resource_of, embedded::drbd_detach_sh, "detach the disk of {0} on {1}",
+                         "{0} has no disk here"),
        .takes = Takes::copy,
        .traits = {FaultTrait::disk_fails}},
 
@@ -212,7 +146,8 @@ std::vector<FaultType> drbd_faults() {
        .precondition = "the resource is connected and UpToDate, and matches its configuration file",
        .confirmed_by = "the connection is StandAlone, and the resource has no TCP connection",
        .undone_by = "connected again; proven when every disk is UpToDate or in its resync",
-       .plan = plan_disconnect,
+       .plan = script_on(resource_of, embedded::drbd_disconnect_sh, "disconnect {0} on {1}",
+                         "{0} is cut from its peers"),
        .traits = {FaultTrait::link_cut, FaultTrait::replication_alone, FaultTrait::peer_told,
                   FaultTrait::stands_alone}},
 
@@ -224,7 +159,8 @@ std::vector<FaultType> drbd_faults() {
        .confirmed_by = "DRBD does not know the resource, it has no TCP connection, and its disks "
                        "are not in use",
        .undone_by = "switched on again; proven when every disk is UpToDate or in its resync",
-       .plan = plan_down,
+       .plan =
+           script_on(resource_of, embedded::drbd_down_sh, "switch {0} off on {1}", "{0} is down"),
        .takes = Takes::copy,
        .traits = {FaultTrait::peer_told}},
 
@@ -234,7 +170,7 @@ std::vector<FaultType> drbd_faults() {
        .precondition = kSecondPrimaryNeeds,
        .confirmed_by = kSecondPrimaryConfirmedBy,
        .undone_by = kSecondPrimaryUndoneBy,
-       .plan = plan_force_primary,
+       .plan = std::bind_front(plan_second_primary, true),
        .takes = Takes::copy,
        .destructive = true},
 
@@ -245,7 +181,8 @@ std::vector<FaultType> drbd_faults() {
                        "matches its configuration file",
        .confirmed_by = "the disk is Outdated, and a promotion without force is refused",
        .undone_by = "connected again; proven when every disk is UpToDate or in its resync",
-       .plan = plan_outdate,
+       .plan = script_on(resource_of, embedded::drbd_outdate_sh,
+                         "cut {0} off and outdate it on {1}", "{0} refuses to become Primary"),
        .takes = Takes::copy,
        .traits = {FaultTrait::stands_alone}},
 
@@ -256,7 +193,8 @@ std::vector<FaultType> drbd_faults() {
        .confirmed_by = "DRBD says that the resync is suspended by the user",
        .undone_by = "resumed, unless it was paused before; proven by the flag, and by disks that "
                     "are UpToDate",
-       .plan = plan_pause_sync},
+       .plan = script_on(resource_of, embedded::drbd_pause_sync_sh,
+                         "pause every resync of {0} on {1}", "a resync of {0} cannot run")},
 
       {.name = "drbd.quorum-loss",
        .summary = "cut a node's DRBD off from every member of its quorum",
@@ -269,7 +207,15 @@ std::vector<FaultType> drbd_faults() {
                        "on-no-quorum suspend-io the I/O of a Primary is suspended",
        .undone_by = "connected again; proven when every disk is UpToDate or in its resync, "
                     "quorum is back, and no I/O is suspended or failed",
-       .plan = plan_quorum_loss,
+       // Only DRBD's own connections are cut, all of them: the network, SSH and Kubernetes stay whole.
+       // Two things decide whether DRBD then says `quorum:no`, and both are here:
+       //   * without --force a disconnect is agreed on: the peer outdates itself, and a node that knows
+       //     all others to be outdated keeps its quorum (the last man standing);
+       //   * of a Primary that still has quorum through others, a peer with a disk that goes away is
+       //     outdated as well. So the diskless members, whose votes only break ties, go first.
+       .plan = script_on(resource_of, embedded::drbd_quorum_loss_sh,
+                         "cut {0} on {1} off from every member of its quorum",
+                         "{0} has no quorum on {1}"),
        .takes = Takes::copy,
        .traits = {FaultTrait::quorum_lost, FaultTrait::stands_alone}},
 
@@ -303,7 +249,7 @@ std::vector<FaultType> drbd_faults() {
        .precondition = kSecondPrimaryNeeds,
        .confirmed_by = kSecondPrimaryConfirmedBy,
        .undone_by = kSecondPrimaryUndoneBy,
-       .plan = plan_split_brain,
+       .plan = std::bind_front(plan_second_primary, false),
        .takes = Takes::copy,
        .destructive = true},
   };

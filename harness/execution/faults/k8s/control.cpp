@@ -1,6 +1,8 @@
 // control: plans a fault on the control node where kubectl has its key.
 #include "harness/execution/faults/k8s/control.h"
 
+#include "harness/foundation/core/text.h"
+
 namespace ernstfall::faults::k8s {
 
 Result<FaultPlan> plan_on_control(const FaultRequest& fault, const NodeProgram& program, Argv args,
@@ -13,9 +15,9 @@ Result<FaultPlan> plan_on_control(const FaultRequest& fault, const NodeProgram& 
                 control.text, nodes ? "" : ": " + nodes.error().what);
   const FaultTarget there{*fault.cluster->find_node(nodes->front()), fault.boot_id, fault.cluster,
                           fault.token, fault.control};
-  Argv all{fault.node.name, join(fault.node.addresses(), " ")};
-  all.insert(all.end(), args.begin(), args.end());
-  return plan_scripts(there, program, all, std::move(intended), std::move(effect));
+  return plan_scripts(there, program,
+                      with_more({fault.node.name, join(fault.node.addresses(), " ")}, args),
+                      std::move(intended), std::move(effect));
 }
 
 }  // namespace ernstfall::faults::k8s

@@ -34,14 +34,9 @@ Result<FaultPlan> plan_drain(const FaultRequest& fault) {
   const ParamValue& within = fault.param("within");
   const ParamValue& emptydir = fault.param("emptydir");
   const auto wait = std::chrono::duration_cast<std::chrono::seconds>(within.duration());
-  ERNSTFALL_TRY(
-      FaultPlan plan,
-      plan_on_control(fault, {embedded::k8s_drain_sh, true},
-                      {std::to_string(wait.count()), emptydir.number != 0 ? "yes" : "no"},
-                      "drain " + fault.node.name, "every pod has left " + fault.node.name));
-  std::get<ScriptAction>(plan.apply.front()).timeout = wait + kApiTakes;
-  std::get<ScriptAction>(plan.undo.front()).timeout = kSteeringTakes;
-  return plan;
+  return plan_on_control(fault, {embedded::k8s_drain_sh, true, wait + kApiTakes, kSteeringTakes},
+                         {std::to_string(wait.count()), emptydir.number != 0 ? "yes" : "no"},
+                         "drain " + fault.node.name, "every pod has left " + fault.node.name);
 }
 
 // k8s.node-stop: K3s stops on a node, and its pods go on running without it.
@@ -51,12 +46,10 @@ Result<FaultPlan> plan_node_stop(const FaultRequest& fault) {
     with_unit.params["unit"] = {
         Kind::text, fault.node.has_role("control") ? "k3s.service" : "k3s-agent.service", 0};
   ERNSTFALL_TRY(const std::string unit, unit::unit_of(with_unit));
-  FaultPlan plan = unit::plan_unit(fault, unit, {embedded::k8s_node_stop_sh}, {fault.node.name},
-                                   "stop " + unit + " on " + fault.node.name,
-                                   unit + " is stopped, and its pods are on their own");
-  std::get<ScriptAction>(plan.apply.front()).timeout = kOrderlyStopMax;
-  std::get<ScriptAction>(plan.undo.front()).timeout = kOrderlyStopMax;
-  return plan;
+  return unit::plan_unit(fault, unit,
+                         {embedded::k8s_node_stop_sh, false, kOrderlyStopMax, kOrderlyStopMax},
+                         {fault.node.name}, "stop " + unit + " on " + fault.node.name,
+                         unit + " is stopped, and its pods are on their own");
 }
 
 }  // namespace

@@ -51,7 +51,7 @@ Result<PodSelection> pods_of(const FaultRequest& fault) {
 
 // With the grace period of the pods, or the shortest. With 0 the API forgets a pod at once, and its
 // kubelet lets it run for its own grace period, beside the pod that replaces it.
-Result<FaultPlan> plan_pods(const FaultRequest& fault, bool at_once) {
+Result<FaultPlan> plan_pods(bool at_once, const FaultRequest& fault) {
   ERNSTFALL_TRY(const PodSelection pods, pods_of(fault));
   const ParamValue& count = fault.param("count");
   const ParamValue& anywhere = fault.param("anywhere");
@@ -59,26 +59,16 @@ Result<FaultPlan> plan_pods(const FaultRequest& fault, bool at_once) {
   ERNSTFALL_TRY(
       FaultPlan plan,
       plan_on_control(
-          fault, {embedded::k8s_pods_sh, true},
+          fault,
+          {.text = embedded::k8s_pods_sh, .survives_reboot = true, .undo_max = kSteeringTakes},
           {pods.name_space, pods.selector, fmt::format("{:.0f}", count.number),
            anywhere.number != 0 ? "yes" : "no", at_once ? "1" : "own"},
           fmt::format("{} {} pods {} of namespace {}{}", at_once ? "kill" : "delete",
                       all ? std::string("all") : count.text, pods.selector, pods.name_space,
                       anywhere.number != 0 ? "" : " on " + fault.node.name),
           "the pods are gone"));
-  std::get<ScriptAction>(plan.undo.front()).timeout = kSteeringTakes;
   plan.ends_by_itself = true;
   return plan;
-}
-
-// k8s.pod-delete: pods are asked to end, as by kubectl delete, and their controllers make new ones.
-Result<FaultPlan> plan_pod_delete(const FaultRequest& fault) {
-  return plan_pods(fault, false);
-}
-
-// k8s.pod-kill: pods are killed, as by kubectl delete --now.
-Result<FaultPlan> plan_pod_kill(const FaultRequest& fault) {
-  return plan_pods(fault, true);
 }
 
 // k8s.pod-pause: a pod hangs. Only a liveness probe makes Kubernetes do anything about it.
@@ -105,7 +95,7 @@ std::vector<FaultType> pod_faults() {
        .precondition = kPodsNeed,
        .confirmed_by = kPodsConfirmedBy,
        .undone_by = kPodsUndoneBy,
-       .plan = plan_pod_delete,
+       .plan = std::bind_front(plan_pods, false),
        .works_in_docker = true,
        .traits = {FaultTrait::process_dies, FaultTrait::pods_deleted, FaultTrait::ends_by_itself}},
 
@@ -115,7 +105,7 @@ std::vector<FaultType> pod_faults() {
        .precondition = kPodsNeed,
        .confirmed_by = kPodsConfirmedBy,
        .undone_by = kPodsUndoneBy,
-       .plan = plan_pod_kill,
+       .plan = std::bind_front(plan_pods, true),
        .works_in_docker = true,
        .traits = {FaultTrait::process_dies, FaultTrait::pods_deleted, FaultTrait::ends_by_itself}},
 

@@ -47,12 +47,6 @@ Result<FaultPlan> plan_flap(const FaultRequest& fault) {
   return plan_filter(fault, scope, filter);
 }
 
-// net.isolate: the node is alone: no packet passes between it and anyone, except our own SSH.
-Result<FaultPlan> plan_isolate(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const Scope scope, scope_of(fault));
-  return plan_filter(fault, scope, {.reject = fault.param("mode").text == "reject"});
-}
-
 // net.one-way: packets pass one way only; connections need both.
 Result<FaultPlan> plan_one_way(const FaultRequest& fault) {
   ERNSTFALL_TRY(const Scope scope, scope_of(fault));
@@ -136,7 +130,7 @@ std::vector<FaultType> filter_faults() {
        .precondition = kFilterNeeds,
        .confirmed_by = "the rules have matched packets, and the node cannot ping Ernstfall",
        .undone_by = kFilterUndoneBy,
-       .plan = plan_isolate,
+       .plan = plan_partition,
        .works_in_docker = true,
        .takes = Takes::copy,
        .node_fate = NodeFate::away,

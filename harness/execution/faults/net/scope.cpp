@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/foundation/core/addresses.h"
+#include "harness/foundation/core/lists.h"
 
 namespace ernstfall::faults::net {
 namespace {
@@ -48,7 +49,7 @@ Result<std::string> decode_peers(const std::string& text, const FaultRequest& fa
     ERNSTFALL_TRY(const auto some, resolve_targets(std::string(trim(part)), *fault.cluster));
     for (const std::string& name : some) {
       if (name == fault.node.name) return fail(Errc::usage, "from: {} is the node itself", name);
-      if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+      add_once(names, name);
     }
   }
   const std::vector<std::string> own = fault.node.addresses();
@@ -67,7 +68,7 @@ Result<std::string> decode_peers(const std::string& text, const FaultRequest& fa
                     name, address);
       // A container bridge or floating address listed for both nodes points to the node itself,
       // which would lose its own DNS and containers.
-      if (std::find(own.begin(), own.end(), address) != own.end()) continue;
+      if (contains(own, address)) continue;
       scope.peers += (scope.peers.empty() ? "" : " ") + address;
       has_its_own = true;
     }

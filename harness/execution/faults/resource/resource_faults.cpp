@@ -61,10 +61,9 @@ Result<FaultPlan> plan_out_of_memory(const FaultRequest& fault) {
                            "let memory run out in " + unit + " on " + node,
                            "the kernel killed in " + unit + " for want of memory");
   }
-  FaultPlan plan =
-      plan_scripts(fault, {embedded::resource_oom_node_sh}, {}, "let memory run out on " + node,
-                   "the kernel killed a process for want of memory");
-  std::get<ScriptAction>(plan.apply.front()).timeout = std::chrono::minutes(3);
+  FaultPlan plan = plan_scripts(
+      fault, {embedded::resource_oom_node_sh, false, std::chrono::minutes(3)}, {},
+      "let memory run out on " + node, "the kernel killed a process for want of memory");
   // A supervisor may restart the killed process.
   plan.ends_by_itself = true;
   return plan;

@@ -4,6 +4,9 @@
 #include <algorithm>
 #include <array>
 
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
+
 namespace ernstfall::faults::unit {
 namespace {
 
@@ -38,8 +41,7 @@ Result<std::string> unit_of(const FaultRequest& fault) {
       return fail(Errc::usage, "{}: {} is no service", fault.type.name, unit);
   if (!unit.ends_with(kEnding)) unit += kEnding;
   const std::string base = unit.substr(0, unit.find_first_of("@."));
-  if (std::find(kSpared.begin(), kSpared.end(), base) != kSpared.end() ||
-      base.starts_with("ernstfall-"))
+  if (contains(kSpared, base) || base.starts_with("ernstfall-"))
     return fail_at(Errc::refused, fault.node.name,
                    "{}: without {} nobody could reach the node or undo the fault", fault.type.name,
                    unit);
@@ -51,19 +53,16 @@ FaultPlan plan_unit(const FaultRequest& fault, const std::string& unit, const No
   std::string spared;
   for (const std::string_view name : kSpared)
     spared += (spared.empty() ? "" : " ") + std::string(name);
-  Argv all{unit, spared};
-  all.insert(all.end(), args.begin(), args.end());
-  FaultPlan plan = plan_scripts(fault, program, all, std::move(intended), std::move(effect));
+  FaultPlan plan = plan_scripts(fault, program, with_more({unit, spared}, args),
+                                std::move(intended), std::move(effect));
   plan.claims = {{unit, {"unit", unit}}};
   return plan;
 }
 
 Result<FaultPlan> plan_stop(const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string unit, unit_of(fault));
-  FaultPlan plan = plan_unit(fault, unit, {embedded::unit_stop_sh}, {},
-                             "stop " + unit + " on " + fault.node.name, unit + " is stopped");
-  std::get<ScriptAction>(plan.apply.front()).timeout = kOrderlyStopMax;
-  return plan;
+  return plan_unit(fault, unit, {embedded::unit_stop_sh, false, kOrderlyStopMax}, {},
+                   "stop " + unit + " on " + fault.node.name, unit + " is stopped");
 }
 
 }  // namespace ernstfall::faults::unit

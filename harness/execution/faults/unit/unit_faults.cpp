@@ -16,30 +16,16 @@ Result<FaultPlan> plan_crash_loop(const FaultRequest& fault) {
                    unit + " crashes again and again");
 }
 
-// unit.kill: every process of a service ends at once, as after a segmentation fault or an OOM kill.
-Result<FaultPlan> plan_kill(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string unit, unit_of(fault));
-  FaultPlan plan = plan_unit(fault, unit, {embedded::unit_kill_sh}, {},
-                             "kill every process of " + unit + " on " + fault.node.name,
-                             "the processes of " + unit + " are dead");
-  plan.ends_by_itself = true;
-  return plan;
-}
-
-// unit.pause: a service hangs without dying: connections stay open but get no answer.
-Result<FaultPlan> plan_pause(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string unit, unit_of(fault));
-  return plan_unit(fault, unit, {embedded::unit_pause_sh}, {},
-                   "freeze " + unit + " on " + fault.node.name, unit + " stands still");
-}
-
-// unit.restart: a service is stopped and started in good order, as in an upgrade.
-Result<FaultPlan> plan_restart(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string unit, unit_of(fault));
-  FaultPlan plan = plan_unit(fault, unit, {embedded::unit_restart_sh}, {},
-                             "restart " + unit + " on " + fault.node.name, unit + " is restarted");
-  plan.ends_by_itself = true;
-  return plan;
+// As script_on(), with the arguments of plan_unit().
+Planner on_unit(std::string_view program, const char* intended, const char* effect) {
+  return [=](const FaultRequest& fault) -> Result<FaultPlan> {
+    ERNSTFALL_TRY(const std::string unit, unit_of(fault));
+    FaultPlan plan = plan_unit(fault, unit, {program}, {},
+                               fmt::format(fmt::runtime(intended), unit, fault.node.name),
+                               fmt::format(fmt::runtime(effect), unit));
+    plan.ends_by_itself = fault.type.traits.has(FaultTrait::ends_by_itself);
+    return plan;
+  };
 }
 
 }  // namespace
@@ -88,7 +74,8 @@ std::vector<FaultType> unit_faults() {
        .confirmed_by = "each process that was there before, by PID and start time, is gone",
        .undone_by = "systemd's Restart= may bring it back; otherwise it is started, unless "
                     "Pacemaker has stopped it there",
-       .plan = plan_kill,
+       .plan = on_unit(embedded::unit_kill_sh, "kill every process of {0} on {1}",
+                       "the processes of {0} are dead"),
        .traits = {FaultTrait::process_dies, FaultTrait::unit_killed, FaultTrait::ends_by_itself}},
 
       {.name = "unit.pause",
@@ -99,7 +86,7 @@ std::vector<FaultType> unit_faults() {
        .confirmed_by = "the kernel says frozen, and the service uses no CPU for a second",
        .undone_by =
            "thawed, and started if something ended it meanwhile; proven by the kernel's state",
-       .plan = plan_pause,
+       .plan = on_unit(embedded::unit_pause_sh, "freeze {0} on {1}", "{0} stands still"),
        .traits = {FaultTrait::process_hangs}},
 
       {.name = "unit.restart",
@@ -109,7 +96,7 @@ std::vector<FaultType> unit_faults() {
        .confirmed_by = "systemd shows it stopping, starting, or with a new invocation id",
        .undone_by = "it starts by itself; any unit that stopped with it and stayed off is started; "
                     "proven by systemd's state",
-       .plan = plan_restart,
+       .plan = on_unit(embedded::unit_restart_sh, "restart {0} on {1}", "{0} is restarted"),
        .only_by_name = true,
        .traits = {FaultTrait::unit_restarted, FaultTrait::ends_by_itself, FaultTrait::passes}},
 

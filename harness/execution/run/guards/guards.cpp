@@ -94,7 +94,7 @@ Status check_window_now(const Cluster& cluster) {
 
 Text stop_condition(const StopConditions& conditions, const LiveBoard& board, TimeNs now) {
   if (conditions.split_brain)
-    if (const std::string line = board.split_brain(); !line.empty())
+    if (const std::string line = board.tally().split_brain; !line.empty())
       return Text(Msg::rec_guard_split_brain, {line});
   if (conditions.service_down_for)
     if (const auto since = board.service_down_since();

@@ -15,10 +15,7 @@ namespace {
 using WordRows = std::vector<std::vector<std::string>>;
 
 WordRows word_rows(const std::string& text) {
-  WordRows rows;
-  for (const std::string& line : split(text, '\n'))
-    if (!trim(line).empty()) rows.push_back(words_of(line));
-  return rows;
+  return pluck(filled_lines(text), [](const std::string& line) { return words_of(line); });
 }
 
 using AskLocally = std::function<WordRows(const Argv&)>;

@@ -141,8 +141,7 @@ Status Protection::secure(Hold& hold, const std::stop_token& stop) {
   });
   const Status flushed =
       protection::flush(run_, hold.plan, "secure_writes", protection::kLastFlushMax, stop);
-  user.request_stop();
-  user.join();
+  user.stop();
   if (!flushed) return protection::cannot_protect(node, message_of(flushed.error()));
   if (answers.health || answers.uploads)
     return protection::cannot_protect(node, Msg::protect_still_answers);
@@ -188,8 +187,8 @@ void Protection::note_outcome() {
   }
 }
 
-// A stop or a guard can end a fault after the cluster has decided to reset the node.
-void Protection::outlast_resets() {
+bool Protection::end(Nanos patience) {
+  // A stop or a guard can end a fault after the cluster has decided to reset the node.
   for (const Hold& hold : holds_) {
     const Deadline until = Deadline::at(secured_at_ + hold.exposure.reset_within);
     if (!hold.awaits_reset || until.expired()) continue;
@@ -198,9 +197,7 @@ void Protection::outlast_resets() {
     while (!until.expired() && !run_.is_taken_over() && !has_discarded(hold))
       (void)sleep_until(until.at_most(protection::kLookForResetEvery), {});
   }
-}
-
-bool Protection::end(Deadline by) {
+  const Deadline by = run_.within(patience);
   std::atomic<bool> is_clean = true;
   in_parallel(holds_, [&](const Hold& hold) {
     if (!undo_aside(run_, hold.id, hold.plan, by)) is_clean = false;

@@ -31,10 +31,8 @@ class Protection {
   std::optional<TimeNs> began_at() const { return began_at_; }
   // While the fault is still in effect.
   void note_outcome();
-  // After the fault's undo, and before end().
-  void outlast_resets();
-  // After the fault's undo. False: a hold is not proven undone.
-  bool end(Deadline by);
+  // After the fault's undo; `patience` is to be scaled. False: a hold is not proven undone.
+  bool end(Nanos patience);
 
  private:
   struct Hold {

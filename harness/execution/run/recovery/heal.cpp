@@ -8,7 +8,6 @@
 #include "harness/execution/inject/cluster_lock.h"
 #include "harness/execution/inject/reboot_lock.h"
 #include "harness/execution/inject/undo.h"
-#include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/guards/in_progress.h"
 #include "harness/execution/run/recovery/healing.h"
 #include "harness/execution/run/run_folder.h"
@@ -235,7 +234,7 @@ bool may_do_better(const Healing& healer, const JournalState& state) {
   const UndoEntry* failback = state.open(UndoEntry::Stage::restore);
   if (failback == nullptr || failback->pending) return false;
   if (!has_failed(*failback)) return healer.options.by == Healer::keeper;
-  return failback->tries < kRoundsMax && users_are_cut_off(healer.nodes, state, healer.stop);
+  return has_tries_left(*failback) && users_are_cut_off(healer.nodes, state, healer.stop);
 }
 
 bool watches_now(const JournalState& state) {
@@ -254,7 +253,7 @@ bool needs_keeper(const JournalState& state) {
   const UndoEntry* failback = state.open(UndoEntry::Stage::restore);
   return state.open(UndoEntry::Stage::fault) != nullptr || watches_now(state) ||
          (failback != nullptr && !failback->pending &&
-          (!has_failed(*failback) || failback->tries < kRoundsMax));
+          (!has_failed(*failback) || has_tries_left(*failback)));
 }
 
 Result<HealReport> heal_run(const fs::path& run_folder, const HealOptions& options,
@@ -284,13 +283,9 @@ Result<HealReport> heal_run(const fs::path& run_folder, const HealOptions& optio
 Status heal_as_keeper(const fs::path& run_folder, const World& world, const Say& say,
                       const TellOwner& tell) {
   say("no heartbeat from Ernstfall: healing");
-  ERNSTFALL_TRY(const Cluster cluster, load_whole_cluster(run_folder));
-  const HealOptions options{.by = Healer::keeper,
-                            .say = say,
-                            .may_wait = [&] { return check_window_now(cluster).has_value(); },
-                            .world = &world,
-                            .tell = tell};
-  ERNSTFALL_TRY(const HealReport report, heal_run(run_folder, options, {}));
+  ERNSTFALL_TRY(
+      const HealReport report,
+      heal_run(run_folder, {.by = Healer::keeper, .say = say, .world = &world, .tell = tell}, {}));
   if (report.clean()) return {};
   return fail(Errc::refused, "{} problems remain", report.problems.size());
 }

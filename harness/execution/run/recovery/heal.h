@@ -42,8 +42,8 @@ struct HealOptions {
   Say say = [](std::string_view) {};
   // The owner's reason for accepting what still differs; empty: nothing is accepted.
   std::string accept = {};
-  // Asked during a long resync; false leaves the rest pending.
-  std::function<bool()> may_wait = [] { return true; };
+  // Its windows limit the keeper and a nightly run. Null: those stored with the run.
+  const Cluster* todays_cluster = nullptr;
   const World* world = &real_world();
   TellOwner tell = {};
   Nanos node_back_max = std::chrono::minutes(5);  // scaled; in each round

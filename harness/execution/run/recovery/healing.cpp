@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/recovery/service_care.h"
 #include "harness/execution/run/state/footprint.h"
 #include "harness/foundation/core/lists.h"
@@ -53,7 +54,7 @@ class Aftercare {
     if (footprint_.disturbs()) wait.add_other_resources(state_.before());
     wait.during_long_resync = [this] {
       if (!cared_) serve_users();
-      return healer_.report.clean() && healer_.options.may_wait();
+      return healer_.report.clean() && healer_.may_wait();
     };
     const Redundancy redundancy = healer_.wait_for_redundancy(wait);
     if (redundancy.trouble.empty()) return true;
@@ -66,13 +67,12 @@ class Aftercare {
 
   // A failback cuts users off, so nobody begins one unasked that has failed or is out of its hours.
   bool may_go_back(const UndoEntry& failback) {
-    constexpr int kUnattendedTriesMax = 3;
     const HealOptions& options = healer_.options;
     if (options.by == Healer::heal && !healer_.is_repeating) return true;
-    if (!has_failed(failback) && (failback.last_kind == "undoing" || options.may_wait()))
+    if (!has_failed(failback) && (failback.last_kind == "undoing" || healer_.may_wait()))
       return true;
     if (users_are_cut_off(healer_.nodes, state_, healer_.stop) &&
-        (failback.tries < kUnattendedTriesMax || options.by == Healer::heal))
+        (has_tries_left(failback) || options.by == Healer::heal))
       return true;
     const Text why = has_failed(failback) ? failback.problem : Msg::end_way_back_out_of_hours;
     if (!has_failed(failback)) {
@@ -182,6 +182,13 @@ class Aftercare {
 };
 
 }  // namespace
+
+bool Healing::may_wait() const {
+  if (options.by == Healer::heal) return true;
+  if (options.by == Healer::run) return !stop.stop_requested();
+  return check_window_now(options.todays_cluster ? *options.todays_cluster : nodes.cluster())
+      .has_value();
+}
 
 void Healing::record(Journal& journal, std::string_view kind, json fields) {
   fields["healed_by"] = healer_name(options.by);

@@ -25,6 +25,7 @@ struct Healing {
     say("PROBLEM: " + text);
     report.problems.push_back(text);
   }
+  bool may_wait() const;  // for a long resync, or to begin a failback
   void record(Journal& journal, std::string_view kind, nlohmann::json fields);
   void mark_clean(const UndoEntry& entry, Journal& journal);
   // For a cluster of which no journal tells what was done to it.
@@ -35,6 +36,11 @@ struct Healing {
 
 // The failback was tried, and one of its steps failed.
 bool has_failed(const UndoEntry& failback);
+// For everybody but the owner's own `heal`.
+inline bool has_tries_left(const UndoEntry& failback) {
+  constexpr int kUnattendedTriesMax = 3;
+  return failback.tries < kUnattendedTriesMax;
+}
 
 // Once a run's faults are undone: redundancy, the failback, the service, and the comparison.
 void finish_recovery(Healing& healer, JournalState& state, Journal& journal);

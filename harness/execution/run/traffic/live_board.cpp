@@ -103,28 +103,19 @@ Status LiveBoard::append(const LedgerRecord& record) {
   Status appended = inner_.append(record);
   const std::lock_guard lock(mutex_);
   if (!kinds::counts_as_writes(views_[record.source].source.kind)) return appended;
-  if (is_broken_file(record.step)) ++broken_files_;
+  if (is_broken_file(record.step)) ++tally_.broken_files;
   if (record.step != LedgerStep::acknowledged) return appended;
-  ++acknowledged_;
-  first_acknowledged_at_ = first_acknowledged_at_.value_or(record.at);
+  ++tally_.acknowledged_writes;
+  tally_.first_acknowledged_at = tally_.first_acknowledged_at.value_or(record.at);
   acknowledgement_.notify_all();
   return appended;
 }
 
-std::optional<TimeNs> LiveBoard::first_acknowledged_at() const {
-  const std::lock_guard lock(mutex_);
-  return first_acknowledged_at_;
-}
-
-std::uint64_t LiveBoard::broken_files() const {
-  const std::lock_guard lock(mutex_);
-  return broken_files_;
-}
-
 void LiveBoard::wait_for_acknowledgement(Deadline deadline, const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
-  acknowledgement_.wait_until(lock, stop, deadline.time(),
-                              [this, before = acknowledged_] { return acknowledged_ > before; });
+  acknowledgement_.wait_until(
+      lock, stop, deadline.time(),
+      [this, before = tally_.acknowledged_writes] { return tally_.acknowledged_writes > before; });
 }
 
 bool LiveBoard::sees_no_node() const {
@@ -186,37 +177,28 @@ bool LiveBoard::service_recovered(TimeNs moment, TimeNs now, TimeNs stable_ns) c
   return since && *since > moment && service_stable(now, stable_ns);
 }
 
-std::uint64_t LiveBoard::acknowledged_writes() const {
+Tally LiveBoard::tally() const {
   const std::lock_guard lock(mutex_);
-  return acknowledged_;
-}
-
-std::optional<std::uint64_t> LiveBoard::drbd_changes() const {
-  const std::lock_guard lock(mutex_);
-  return drbd_changes_;
+  return tally_;
 }
 
 Status LiveBoard::append(const Event& event) {
   if (event.kind == kinds::kDrbdLine) {
     const std::lock_guard lock(mutex_);
-    drbd_changes_ = drbd_changes_.value_or(0);
+    tally_.drbd_changes = tally_.drbd_changes.value_or(0);
     // Initial state is listed as "exists"; everything else is a change.
-    if (event.text.find(" exists ") == std::string::npos) ++*drbd_changes_;
+    if (event.text.find(" exists ") == std::string::npos) ++*tally_.drbd_changes;
     if (const auto line = parse_events2_line(event.text); line && line->action == "change" &&
                                                           line->object == "resource" &&
                                                           line->field("role") == "Primary")
       promoted_at_[views_[event.source].source.node] = event.at;
-  }
-  if (event.kind == kinds::kDrbdLine && event.text.find("call helper") != std::string::npos &&
-      event.text.find("split-brain") != std::string::npos) {
-    const std::lock_guard lock(mutex_);
-    split_brain_ = event.text;
+    if (matches_glob("*call helper*split-brain*", event.text)) tally_.split_brain = event.text;
   }
   if (event.kind == kinds::kKubernetesNode || event.kind == kinds::kKubernetesClosed) {
     const std::lock_guard lock(mutex_);
     if (event.kind == kinds::kKubernetesNode) kubernetes_nodes_ = event.source;
     if (kubernetes_nodes_ == event.source)
-      misses_kubernetes_ = event.kind == kinds::kKubernetesClosed;
+      tally_.misses_kubernetes = event.kind == kinds::kKubernetesClosed;
   }
   if (event.kind == kinds::kKubernetesPod || event.kind == kinds::kKubernetesWarning) {
     const std::lock_guard lock(mutex_);
@@ -228,11 +210,6 @@ Status LiveBoard::append(const Event& event) {
 std::vector<PodState> LiveBoard::pods() const {
   const std::lock_guard lock(mutex_);
   return pluck(pods_.by_uid(), [](const auto& one) { return one.second; });
-}
-
-bool LiveBoard::misses_kubernetes() const {
-  const std::lock_guard lock(mutex_);
-  return misses_kubernetes_;
 }
 
 std::optional<TimeNs> LiveBoard::all_since(std::optional<TimeNs> SourceView::*moment) const {
@@ -270,11 +247,6 @@ std::optional<TimeNs> LiveBoard::service_good_since() const {
 
 std::optional<TimeNs> LiveBoard::service_failing_since(TimeNs moment) const {
   return earliest(&SourceView::failing_since, moment);
-}
-
-std::string LiveBoard::split_brain() const {
-  const std::lock_guard lock(mutex_);
-  return split_brain_;
 }
 
 }  // namespace ernstfall

@@ -40,6 +40,17 @@ struct SourceView {
   bool is_service() const { return service_rank(source) > 0; }
 };
 
+// What the ledgers and watchers have told so far.
+struct Tally {
+  std::uint64_t acknowledged_writes = 0;
+  std::optional<TimeNs> first_acknowledged_at;
+  std::uint64_t broken_files = 0;             // see the check of that name
+  std::optional<std::uint64_t> drbd_changes;  // of state; none: no event stream is being read
+  std::string split_brain;                    // the DRBD line reporting it
+  bool misses_kubernetes =
+      false;  // its API has told of the nodes, but not since the watch last broke
+};
+
 class LiveBoard final : public HistoryWriter {
  public:
   explicit LiveBoard(HistoryWriter& inner) : inner_(inner) {}
@@ -60,17 +71,13 @@ class LiveBoard final : public HistoryWriter {
   bool service_recovered(TimeNs moment, TimeNs now, TimeNs stable_ns) const;
   // The first service source that is not stable, in words; empty when all are.
   Text service_trouble(TimeNs now, TimeNs stable_ns) const;
-  std::uint64_t acknowledged_writes() const;
-  std::optional<TimeNs> first_acknowledged_at() const;
-  std::uint64_t broken_files() const;  // see the check of that name
+  Tally tally() const;
   // Returns at the ledger's next acknowledgement, or at the deadline.
   void wait_for_acknowledgement(Deadline deadline, const std::stop_token& stop);
   // Nodes are probed, and none of them answers.
   bool sees_no_node() const;
   // Whether a node other than these has become DRBD Primary since `moment`.
   bool promoted_since(TimeNs moment, const std::vector<std::string>& except) const;
-  // Kubernetes' API has told of its nodes, but not since that watch was last interrupted.
-  bool misses_kubernetes() const;
   std::vector<PodState> pods() const;
   // Start of the current outage of all service sources; nullopt: one is not bad, or none exist.
   std::optional<TimeNs> service_down_since() const;
@@ -85,10 +92,6 @@ class LiveBoard final : public HistoryWriter {
   // Percentage of bad answers in the last `window`; nullopt: no answers, or the run's first answer
   // is less than `window` old.
   std::optional<double> service_error_percent(TimeNs now, Nanos window) const;
-  // Number of state changes in DRBD's event streams; nullopt: no stream is being read.
-  std::optional<std::uint64_t> drbd_changes() const;
-  // The DRBD line reporting it; empty: none yet.
-  std::string split_brain() const;
 
  private:
   HistoryWriter& inner_;
@@ -108,15 +111,10 @@ class LiveBoard final : public HistoryWriter {
   Nanos keep_{};
   std::deque<Answer> answers_;
   std::optional<TimeNs> first_answer_;
-  std::uint64_t acknowledged_ = 0;
-  std::optional<TimeNs> first_acknowledged_at_;
+  Tally tally_;
   Condition acknowledgement_;
-  std::uint64_t broken_files_ = 0;
   std::map<std::string, TimeNs> promoted_at_;  // by node
-  std::optional<std::uint64_t> drbd_changes_;
-  std::string split_brain_;
   std::optional<SourceId> kubernetes_nodes_;
-  bool misses_kubernetes_ = false;
   PodStates pods_;
 };
 

@@ -273,9 +273,9 @@ class LiveTrial final : public ServiceTrial {
       tasks.push_back({Nanos(std::llround(1e9 / std::max(rates_hz_[i] * share, least_hz_[i]))),
                        [this, i, &stop](TimeNs slot) { fire(i, slot, stop); },
                        [](TimeNs, TimeNs) {}});
-    ERNSTFALL_TRY(const auto schedule, Schedule::start(history_.clock(), std::move(tasks)));
+    ERNSTFALL_TRY(Thread schedule, start_schedule(history_.clock(), std::move(tasks)));
     history_.wait_for_trouble(Deadline::after(lasts), stop);
-    schedule->stop();
+    schedule.stop();
     history_.wait_until_quiet(stop);
     ERNSTFALL_CHECK(go_on(stop));
     return history_.seen();

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "harness/execution/faults/fault.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
 #include "harness/foundation/core/threads.h"
-#include "probes/http_direct.h"
 #include "probes/probe.h"
 #include "probes/service_folder.h"
 #include "probes/service_turns.h"
@@ -150,7 +150,7 @@ std::vector<std::string> canary_paths(const Scenario& scenario) {
     const auto path = load.params.find("path");
     if (path == load.params.end()) continue;
     const std::string& text = path->second.text;
-    if (std::find(paths.begin(), paths.end(), text) == paths.end()) paths.push_back(text);
+    add_once(paths, text);
   }
   return paths;
 }

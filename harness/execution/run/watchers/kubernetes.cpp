@@ -16,9 +16,7 @@ namespace {
 using nlohmann::json;
 
 RemoteCommand script(std::string_view text, const Argv& args = {}) {
-  RemoteCommand command{.argv = {"sh", "-s"}, .stdin_text = std::string(text)};
-  command.argv.insert(command.argv.end(), args.begin(), args.end());
-  return command;
+  return {with_more({"sh", "-s"}, args), std::string(text)};
 }
 
 // When a node's Ready status last changed; shows whether anything was missed.

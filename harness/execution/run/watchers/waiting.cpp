@@ -40,7 +40,7 @@ std::string waiting_line(const LiveBoard& board, const UserPath& path, TimeNs no
   return fmt::format("{} for {}; {}",
                      all_fail ? "users have been cut off" : "some kinds of request have failed",
                      format_duration(lasted),
-                     board.misses_kubernetes() ? "the Kubernetes API does not answer"
+                     board.tally().misses_kubernetes ? "the Kubernetes API does not answer"
                      : pods.empty() ? "Kubernetes still calls every pod on their path Ready"
                                     : "waiting for " + pods);
 }

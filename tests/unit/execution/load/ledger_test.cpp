@@ -2,6 +2,7 @@
 #include <thread>
 
 #include "harness/execution/load/ledger_audit.h"
+#include "probes/service_folder.h"
 #include "tests/mocks/patient_engine.h"
 #include "tests/unit/execution/load/ledger_testing.h"
 
@@ -286,7 +287,8 @@ TEST_F(LedgerTest, CleanupRemovesTheFolderAndToleratesThatItIsGone) {
   ledger_->stop();
   EXPECT_TRUE(service_.has_folder(kRunFolder));
   for (int round = 0; round < 2; ++round) {
-    const auto status = ledger_->cleanup(Deadline::after(seconds(60)), std::stop_token());
+    const auto status = remove_service_folder(*http_, *cluster_.service, kRunId,
+                                              Deadline::after(seconds(60)), std::stop_token());
     ASSERT_TRUE(status) << to_string(status.error());
     EXPECT_FALSE(service_.has_folder(kRunFolder));
     EXPECT_EQ(service_.files(), 0U);

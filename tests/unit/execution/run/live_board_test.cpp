@@ -95,20 +95,20 @@ TEST_F(LiveBoardTest, MissedSlotsAreNoEvidence) {
 }
 
 TEST_F(LiveBoardTest, KnowsWhetherDrbdChanged) {
-  EXPECT_FALSE(board_->drbd_changes()) << "nobody listens";
+  EXPECT_FALSE(board_->tally().drbd_changes) << "nobody listens";
   const auto said = [&](const std::string& text) {
     ASSERT_TRUE(board_->append(Event{0, 0, std::string(kinds::kDrbdLine), text}));
   };
   said("2026-11-26T07:34:19.17+00:00 exists resource name:r0 role:Primary");
-  EXPECT_EQ(board_->drbd_changes(), 0U);
+  EXPECT_EQ(board_->tally().drbd_changes, 0U);
   said("2026-11-26T07:34:20.17+00:00 change connection name:r0 connection:Connecting");
-  EXPECT_EQ(board_->drbd_changes(), 1U);
+  EXPECT_EQ(board_->tally().drbd_changes, 1U);
 }
 
 TEST_F(LiveBoardTest, MissesKubernetesUntilItsNodesAreListedAgain) {
   const auto misses_after = [&](SourceId source, std::string_view kind) {
     EXPECT_TRUE(board_->append(Event{source, 0, std::string(kind), "{}"}));
-    return board_->misses_kubernetes();
+    return board_->tally().misses_kubernetes;
   };
   EXPECT_FALSE(misses_after(write_, kinds::kKubernetesClosed)) << "it never answered";
   EXPECT_FALSE(misses_after(write_, kinds::kKubernetesNode));

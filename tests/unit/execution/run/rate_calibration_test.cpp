@@ -115,11 +115,11 @@ TEST_F(RateTrial, OnlyALoadThatWasSlowedForARehearsalEndsEarly) {
     const auto traffic = Traffic::start(*sim_.set, fitted, "run", board_, {}).value();
     traffic->stop_sparing_loads();
     sleep_until(Deadline::after(10s), {});
-    const std::uint64_t before = board_.acknowledged_writes();
+    const std::uint64_t before = board_.tally().acknowledged_writes;
     const std::size_t probed = service_.requests();
     sleep_until(Deadline::after(30s), {});
     EXPECT_GT(service_.requests(), probed) << "the probes go on";
-    return board_.acknowledged_writes() == before;
+    return board_.tally().acknowledged_writes == before;
   };
   service_.set_one_worker(100ms);
   EXPECT_FALSE(ends_early());

@@ -125,7 +125,10 @@ TEST_F(AfterTheUndo, AStalledResyncLeavesTheServiceWhereItIs) {
 TEST_F(AfterTheUndo, AnUnfinishedResyncIsPendingUntilTheNextHeal) {
   owe_failback();
   prod_resyncs(400'000, 1000);
-  options_.may_wait = [] { return false; };
+  const std::time_t later_s = unix_now_s() + 12 * std::time_t{3600};
+  Cluster closed;
+  closed.guards.windows = {fmt::format("{0:02}:00-{0:02}:30", std::localtime(&later_s)->tm_hour)};
+  options_ = {.by = Healer::night, .todays_cluster = &closed};
   EXPECT_THAT(heal().problems, ElementsAre(HasSubstr("7 % of 389.6 MiB")));
   EXPECT_THAT(steps_, IsEmpty());
   EXPECT_TRUE(state().is_pending());

@@ -63,12 +63,12 @@ TEST_F(WatchTest, RunsProbesAndLedgersAndLeavesNothing) {
   ASSERT_TRUE(watch) << to_string(watch.error());
   EXPECT_TRUE(wait_until([&] { return board_.service_stable(clock_.now(), kNsPerMs * 200); }))
       << board_.service_trouble(clock_.now(), kNsPerMs * 200);
-  EXPECT_TRUE(wait_until([&] { return board_.acknowledged_writes() >= 20; }));
+  EXPECT_TRUE(wait_until([&] { return board_.tally().acknowledged_writes >= 20; }));
   (*watch)->stop_load();
-  const std::uint64_t acknowledged = board_.acknowledged_writes();
+  const std::uint64_t acknowledged = board_.tally().acknowledged_writes;
   const auto audit = (*watch)->audit(Deadline::after(seconds(60)), std::stop_token());
   ASSERT_TRUE(audit) << to_string(audit.error());
-  EXPECT_EQ(board_.acknowledged_writes(), acknowledged);  // nothing is written after the stop
+  EXPECT_EQ(board_.tally().acknowledged_writes, acknowledged);  // nothing is written after the stop
   (*watch)->stop_probes();
   ASSERT_TRUE((*watch)->cleanup(Deadline::after(seconds(60))));
   EXPECT_FALSE(service_.has_folder("ernstfall-run"));
@@ -131,7 +131,7 @@ TEST_F(WatchTest, ACanaryIsPausedReadBackTwiceAndRemovedEvenWhenTheUserStops) {
   (void)(*watch)->cleanup(Deadline::after(seconds(60)));
   EXPECT_TRUE(std::filesystem::is_empty(volume));
   watch->reset();
-  EXPECT_EQ(board_.acknowledged_writes(), 0U);  // of users
+  EXPECT_EQ(board_.tally().acknowledged_writes, 0U);  // of users
 
   const History history = *read_history(temp_.path() / "history");
   const CanaryMeasurement found = measure_canary(history, read_facts(history));
@@ -145,8 +145,8 @@ TEST_F(WatchTest, EndsAtEveryStage) {
   for (int stage = 0; stage < 4; ++stage) {
     auto watch = start();
     ASSERT_TRUE(watch) << to_string(watch.error());
-    const std::uint64_t before = board_.acknowledged_writes();
-    EXPECT_TRUE(wait_until([&] { return board_.acknowledged_writes() > before; }));
+    const std::uint64_t before = board_.tally().acknowledged_writes;
+    EXPECT_TRUE(wait_until([&] { return board_.tally().acknowledged_writes > before; }));
     if (stage >= 1) (*watch)->stop_load();
     if (stage >= 2) {
       EXPECT_TRUE((*watch)->audit(Deadline::after(seconds(60)), std::stop_token()));

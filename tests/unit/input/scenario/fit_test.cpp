@@ -95,15 +95,26 @@ TEST(FitScenario, WhatTheClusterLacksIsSaidOnceEach) {
   EXPECT_THAT(what, HasSubstr("{volume}: cluster bare has no `drbd`"));
 }
 
-TEST(FitScenario, ClusterFilesWithoutRolesMeanTheNodesThatWereNamedBefore) {
+TEST(FitScenario, ANodesNameIsNoRole) {
   const auto cluster = parse_cluster(
       "cluster: old\nnodes: {prod: {address: 192.0.2.1}, mirror: {address: 192.0.2.2}}\n"
       "drbd: {resource: r0, nodes: [prod, mirror]}\nservice: {url: \"https://c.example/\"}\n",
       "old.yaml");
   ASSERT_TRUE(cluster);
   const auto scenario = fitted(kPowerCut, *cluster);
+  ASSERT_FALSE(scenario);
+  EXPECT_THAT(scenario.error().what, testing::HasSubstr("no node with the role `drbd-primary`"));
+}
+
+TEST(FitScenario, TheVolumeAndTheHealthCheckHaveDefaults) {
+  const auto cluster = parse_cluster(
+      "cluster: c\nnodes:\n  a: {address: 192.0.2.1, roles: [drbd-primary]}\n"
+      "  b: {address: 192.0.2.2, roles: [drbd-secondary]}\n"
+      "drbd: {resource: r0, nodes: [a, b]}\nservice: {url: \"https://c.example/\"}\n",
+      "c.yaml");
+  ASSERT_TRUE(cluster);
+  const auto scenario = fitted(kPowerCut, *cluster);
   ASSERT_TRUE(scenario) << to_string(scenario.error());
-  EXPECT_EQ(scenario->faults[0].on, "prod");
   EXPECT_EQ(scenario->loads[0].params.at("path").text, "/srv/cloud");
   EXPECT_EQ(scenario->probes[0].params.at("json").text, R"({"installed":true})");
 }
