@@ -179,6 +179,7 @@ TEST_F(AfterTheUndo, OnlyAGoodStandbyTakesOver) {
 }
 
 TEST_F(AfterTheUndo, BrokenUploadsAreRepairedWhereTheServiceIsWithoutWaitingForTheResync) {
+  sim_.cluster.nodes.front().roles = {"drbd-primary"};
   owe_failback();
   prod_resyncs(600'000, 1000);
   uploads_break(true);
