@@ -3,15 +3,14 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
-#include <charconv>
 #include <optional>
 #include <set>
 
+#include "harness/foundation/core/addresses.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/input/cluster/cluster_keys.h"
 #include "lab/hardening/hardening.h"
-#include "lab/ipv4.h"
 #include "lab/k3d/k3d_key.h"
 #include "lab/stock_k3s.h"
 #include "lab/topology_drbd.h"
@@ -38,24 +37,27 @@ bool is_lab_name(const std::string& name) {
 }
 
 bool is_device_name(const std::string& name) {
-  return name.size() < 16 && !name.starts_with('-') &&
-         name.find_first_not_of(
-             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-             ".-_") == std::string::npos;
+  return name.size() < 16 && !name.starts_with('-') && is_alphanumeric(name, ".-_");
 }
 
 bool is_service_unit(const std::string& name) {
   return name.size() > 8 && name.ends_with(".service") && name.front() != '-' &&
-         name.find_first_not_of(
-             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-             "@:_.-") == std::string::npos;
+         is_alphanumeric(name, "@:_.-");
 }
 
 // A rough pattern for editors; check_address() does the real check.
 constexpr const char* kAddresses = "^[0-9]+([.][0-9]+){3}$";
 
 // In the order of the enum.
-const std::vector<std::string> kMachineKinds{"auto", "kvm", "uml", "tcg", "libvirt", "container"};
+const std::vector<std::string> kMachineKinds{"auto", "kvm", "uml", "tcg", "libvirt"};
+
+void machine_key(Keys& keys, const char* key, MachineKind& kind, const About& about) {
+  if (keys.given(key) && keys.yaml(key).Scalar() == "container")
+    return keys.refuse(
+        key, fmt::format(
+                 "{}: the kind container is removed; leave this key out, or use the lab k3d", key));
+  keys.choice(key, kind, kMachineKinds, about);
+}
 
 class TopologyKeys {
  public:
@@ -72,16 +74,18 @@ class TopologyKeys {
     keys.text("network", lab.network, {yaml::text_like("^[0-9.]+[.]0/[0-9]+$")},
               "IPv4, /8 to /29, ending in `.0`; the host takes the first address. Visible only in "
               "the lab's network namespace");
-    network_ = parse_network(lab.network);
-    if (!network_)
+    const int prefix = parse_number<int>(lab.prefix_length()).value_or(0);
+    // The host's address is formed by replacing the last number with 1.
+    if (prefix >= 8 && prefix <= 29 && lab.network.find(".0/") != std::string::npos)
+      broadcast_ = broadcast_address(lab.network);
+    if (broadcast_.empty())
       keys.refuse(
           "network",
           fmt::format("network: \"{}\" is not an IPv4 network of /8 to /29 that ends in .0; "
                       "expected one like 10.77.0.0/24",
                       elide(lab.network, 80)));
-    keys.choice("machines", machines_, kMachineKinds,
-                "what the nodes run on: `auto`, `kvm`, `uml`, `tcg`, `libvirt` or `container`, see "
-                "below");
+    machine_key(keys, "machines", machines_,
+                "what the nodes run on: `auto`, `kvm`, `uml`, `tcg` or `libvirt`, see below");
     libvirt(keys, lab);
     keys.boolean("nat", lab.nat,
                  "user-mode kernels get the modules for address translation, as with `k3s.stock`");
@@ -105,7 +109,7 @@ class TopologyKeys {
                 "`short`, for quick tests, or `default`: those that DRBD and Kubernetes come with");
     keys.enter("drbd", "a replicated pair", [&](Keys& inner) { drbd(inner, lab); });
     k3s(keys, lab);
-    keys.enter("service", "on the pair or in a pod; needs `drbd` or `k3s`",
+    keys.enter("service", "on the pair or in a pod; needs `drbd`",
                [&](Keys& inner) { service(inner, lab); });
     hoster(keys, lab);
     package_keys(keys, lab);
@@ -126,7 +130,7 @@ class TopologyKeys {
 
   void node(Keys& keys, LabNode& node, const Topology& lab) {
     node.machine = machines_;
-    keys.choice("machine", node.machine, kMachineKinds,
+    machine_key(keys, "machine", node.machine,
                 {"overrides `machines` for this node", "that of `machines`"});
     if ((node.machine == MachineKind::libvirt) != lab.libvirt.has_value())
       keys.refuse(
@@ -183,13 +187,14 @@ class TopologyKeys {
   void check_address(Keys& keys, std::string_view key, const std::string& text,
                      const Topology& lab) {
     if (!keys.given(key) || text.empty()) return;
-    const auto address = parse_ipv4(text);
-    if (!address)
+    const bool is_host = is_in_network(text, lab.network) && text != broadcast_ &&
+                         !lab.network.starts_with(text + "/");
+    if (!is_in_network(text, "0.0.0.0/0"))
       keys.refuse(key, fmt::format("{}: \"{}\" is not an IPv4 address", key, elide(text, 80)));
-    else if (network_ && !network_->has_host(*address))
+    else if (!broadcast_.empty() && !is_host)
       keys.refuse(key,
                   fmt::format("{}: {} is not a host of the network {}", key, text, lab.network));
-    else if (network_ && *address == network_->base + 1)
+    else if (!broadcast_.empty() && text == lab.gateway())
       keys.refuse(key, fmt::format("{}: {} is this machine's own address in the lab", key, text));
     else if (!addresses_.insert(text).second)
       keys.refuse(key, fmt::format("two nodes have the address {}", text));
@@ -199,8 +204,7 @@ class TopologyKeys {
                  const About& about) {
     keys.text(key, value, about);
     if (value.empty() || lab.find(value) != nullptr) return;
-    std::vector<std::string> names;
-    for (const LabNode& node : lab.nodes) names.push_back(node.name);
+    const Argv names = pluck(lab.nodes, &LabNode::name);
     keys.refuse(key,
                 fmt::format("there is no node \"{}\"{}", value, yaml::suggestion(value, names)));
   }
@@ -232,26 +236,17 @@ class TopologyKeys {
                      "its pods are evicted this much later (`tolerationSeconds`)");
       stock_k3s_key(inner, value, lab);
     };
-    keys.mapping("k3s", lab.k3s, visit,
-                 {"Kubernetes; without `drbd` only with `machines: container`", "none"});
+    keys.mapping("k3s", lab.k3s, visit, {"Kubernetes; needs `drbd`", "none"});
     if (!lab.k3s || keys.describing()) return;
-    for (const LabNode& node : lab.nodes) {
-      const bool is_container = node.machine == MachineKind::container;
-      if (lab.runs_drbd(node.name) && is_container)
-        return keys.refuse("k3s",
-                           fmt::format("k3s: {} is a container, which has no kernel of its own for "
-                                       "\"drbd\"",
-                                       node.name));
+    if (lab.drbd_resource.empty())
+      return keys.refuse(
+          "k3s", R"(k3s: its pod needs "drbd"; for Kubernetes without it, use the lab k3d)");
+    for (const LabNode& node : lab.nodes)
       if (lab.in_pair(node.name) && !lab.runs_k3s(node.name))
         return keys.refuse("k3s",
                            fmt::format("k3s: {} has the data and would run no pod; add it to "
                                        "\"agents\"",
                                        node.name));
-      if (lab.drbd_resource.empty() && !is_container)
-        return keys.refuse("k3s",
-                           "k3s: without \"drbd\" its nodes share the pods' volume: only with "
-                           "\"machines: container\"");
-    }
   }
 
   void drbd(Keys& keys, Topology& lab) {
@@ -325,8 +320,7 @@ class TopologyKeys {
     const auto visit = [&](Keys& inner, LabHoster& value) {
       inner.text("address", value.address, {yaml::text_like(kAddresses)},
                  required("a private IPv4 address outside of `network`"));
-      const std::uint32_t address = parse_ipv4(value.address).value_or(0);
-      if (!is_private_ipv4(address) || (network_ && network_->contains(address)))
+      if (!is_private_ipv4(value.address) || is_in_network(value.address, lab.network))
         inner.refuse("address",
                      fmt::format("address: expected a private IPv4 address outside of {}, as "
                                  "192.168.78.1",
@@ -367,7 +361,7 @@ class TopologyKeys {
   FixedSizes fixed_;
   Runs runs_ = Runs::apache;
   MachineKind machines_ = MachineKind::automatic;
-  std::optional<Ipv4Network> network_;
+  std::string broadcast_;  // empty while `network` is wrong
   std::set<std::string> addresses_;
 };
 

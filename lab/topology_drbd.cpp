@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
@@ -62,9 +63,7 @@ void drbd_nine_keys(yaml::Keys& keys, Topology& lab, bool with_files) {
 
 std::vector<std::string> Topology::drbd_members() const {
   if (drbd_resource.empty()) return {};
-  std::vector<std::string> members{drbd_primary, drbd_secondary};
-  members.insert(members.end(), drbd_diskless.begin(), drbd_diskless.end());
-  return members;
+  return with_more({drbd_primary, drbd_secondary}, drbd_diskless);
 }
 
 std::uint64_t Topology::data_disk_bytes() const {
@@ -90,8 +89,7 @@ std::uint64_t Topology::volume_bytes_needed() const {
 }
 
 bool Topology::runs_drbd(std::string_view node) const {
-  const std::vector<std::string> members = drbd_members();
-  return std::find(members.begin(), members.end(), node) != members.end();
+  return contains(drbd_members(), node);
 }
 
 }  // namespace ernstfall

@@ -7,19 +7,11 @@
 namespace ernstfall {
 
 const LabNode* Topology::find(std::string_view node) const {
-  for (const LabNode& candidate : nodes)
-    if (candidate.name == node) return &candidate;
-  return nullptr;
+  return find_by(nodes, &LabNode::name, node);
 }
 
 bool Topology::runs_k3s(std::string_view node) const {
-  return k3s && (node == k3s->server || k3s->agents.empty() ||
-                 std::find(k3s->agents.begin(), k3s->agents.end(), node) != k3s->agents.end());
-}
-
-bool Topology::serves(std::string_view node) const {
-  if (!drbd_resource.empty()) return in_pair(node);
-  return runs_k3s(node) && node != k3s->server;
+  return k3s && (node == k3s->server || k3s->agents.empty() || contains(k3s->agents, node));
 }
 
 const LabSite* Topology::site_of(std::string_view node) const {
@@ -51,7 +43,7 @@ std::string Topology::direct_url(const LabNode& node) const {
 }
 
 bool Topology::has_bmc() const {
-  return std::any_of(nodes.begin(), nodes.end(), [](const LabNode& n) { return !n.bmc.empty(); });
+  return std::ranges::any_of(nodes, [](const LabNode& n) { return !n.bmc.empty(); });
 }
 
 std::string Topology::gateway() const {

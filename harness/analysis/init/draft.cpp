@@ -7,6 +7,7 @@
 #include <set>
 
 #include "harness/execution/path/pod_hops.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {

@@ -9,6 +9,7 @@
 #include "harness/analysis/table/memory_file.h"
 #include "harness/execution/suite/suite_log.h"
 #include "harness/foundation/core/files.h"
+#include "harness/input/scenario/stored_scenario.h"
 
 namespace ernstfall {
 namespace {
@@ -99,7 +100,7 @@ class KeptRows {
     Alike& alike = alike_[{scenario, environment}];
     if (alike.made_with && !environment.empty()) return alike;
     MadeWith made{environment, load_cluster(folder / "cluster.yaml").value_or(Cluster()),
-                  load_scenario(folder / "scenario.yaml", catalogue_).value_or(Scenario())};
+                  load_stored_scenario(folder, catalogue_).value_or(Scenario())};
     made.scenario.name = scenario;
     alike = {std::make_shared<const MadeWith>(std::move(made)), make_settings(environment)};
     return alike;

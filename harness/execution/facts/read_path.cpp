@@ -2,6 +2,7 @@
 #include "embedded/facts.h"
 #include "harness/execution/facts/read_facts.h"
 #include "harness/execution/path/pod_hops.h"
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
 #include "harness/input/kubernetes/objects.h"

@@ -1,10 +1,12 @@
 // history_reader: reads segments up to the last whole record.
 #include <algorithm>
+#include <array>
 #include <cstring>
 
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/json.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/history/codec.h"
 #include "harness/foundation/history/segment.h"
 
@@ -65,9 +67,7 @@ std::string read_segment(History& history, std::string_view bytes, bool is_first
 }  // namespace
 
 const Source* History::find_source(std::string_view name) const {
-  for (const Source& source : sources)
-    if (source.name == name) return &source;
-  return nullptr;
+  return find_by(sources, &Source::name, name);
 }
 
 Result<History> read_history(const std::filesystem::path& folder) {

@@ -27,10 +27,8 @@ constexpr std::array<Pattern, 8> kPatterns{
 
 // Its messages without the frame of at signs around some.
 std::vector<std::string> messages_in(std::string_view text) {
-  std::vector<std::string> messages;
-  for (const std::string& line : split(text, '\n'))
-    if (const std::string_view message = trim(line); !message.empty() && message.front() != '@')
-      messages.emplace_back(message);
+  Argv messages = filled_lines(text);
+  std::erase_if(messages, [](const std::string& line) { return line.starts_with('@'); });
   return messages;
 }
 
@@ -92,6 +90,9 @@ Error openssh_error(std::string_view messages, const std::string& where,
   error.what = elide(error.what, 300);
   if (error.code == Errc::host_key) error.what = host_key_problem(messages, settings);
   if (error.code == Errc::auth) error.what += "; " + login_hint(settings);
+  if (error.code == Errc::auth && settings.access.transport == Transport::openssh &&
+      settings.access.user != "root")
+    error.what += "; to log in as root, write `user: root`";
   return error;
 }
 

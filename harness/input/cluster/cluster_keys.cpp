@@ -1,7 +1,9 @@
 // cluster_keys: the keys of a cluster file, and the rules between them.
 #include "harness/input/cluster/cluster_keys.h"
 
+#include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
 #include "harness/input/cluster/window.h"
 
 namespace ernstfall {
@@ -26,17 +28,14 @@ void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
       "outage_max", guards.outage_max, Nanos(0),
       {"a fault that awaits a failover is undone after this time, or after its own `hold`",
        "no limit"});
-  if (!keys.writing() || guards.cross_kubelet_limits)
-    keys.boolean(
-        "cross_kubelet_limits", guards.cross_kubelet_limits,
-        "ignore `spare_kubelet` in scenarios: the kubelet may then evict pods and delete images");
-  if (!keys.writing() || guards.lose_unflushed_writes)
-    keys.boolean("lose_unflushed_writes", guards.lose_unflushed_writes,
-                 "begin faults without protecting users first, so that they lose real files");
-  if (!keys.writing() || guards.rely_on_power_control)
-    keys.boolean("rely_on_power_control", guards.rely_on_power_control,
-                 "let nightly runs cut power by the switch, although the node then stays off if "
-                 "Ernstfall's machine fails");
+  keys.flag(
+      "cross_kubelet_limits", guards.cross_kubelet_limits,
+      "ignore `spare_kubelet` in scenarios: the kubelet may then evict pods and delete images");
+  keys.flag("lose_unflushed_writes", guards.lose_unflushed_writes,
+            "begin faults without protecting users first, so that they lose real files");
+  keys.flag("rely_on_power_control", guards.rely_on_power_control,
+            "let nightly runs cut power by the switch, although the node then stays off if "
+            "Ernstfall's machine fails");
   if (!keys.writing() || guards.settle_before_cut != ClusterGuards().settle_before_cut)
     keys.duration("settle_before_cut", guards.settle_before_cut, Nanos(0),
                   "a power cut or crash waits until its node and the service there have been up "
@@ -65,26 +64,15 @@ void nights_keys(Keys& keys, NightsConfig& nights) {
                "it only compares the disks, unless the cluster is `disposable`");
 }
 
-// Keys keep their meaning from earlier releases, where `openssh` used the user root and port 22
-// meant the port in ssh_config.
-void keep_meaning(Keys& keys, SshAccess& ssh) {
-  if (ssh.transport != Transport::openssh) return;
-  if (keys.reading() && !keys.given("user") && ssh.user.empty()) ssh.user = "root";
-  if (keys.reading() && ssh.port == 22) ssh.port = 0;
-  if (keys.writing() && ssh.user.empty()) keys.write("user", "");
-}
-
 void ssh_keys(Keys& keys, SshAccess& ssh) {
   keys.choice("transport", ssh.transport, {"libssh2", "openssh", "local", "auto", "docker"},
               "`auto` uses libssh2 if it can match `ssh`, otherwise `openssh`; `local` is this "
               "machine; `docker` is the container that `host` names");
   keys.text("host", ssh.host, address_format(),
             {"host name, address or ssh_config alias", "`address`"});
-  keys.integer("port", ssh.port, 1, 65535,
-               {"with `transport: openssh`, 22 defers to ssh_config",
-                "as `ssh` would; with `identity` alone, `22`"});
+  keys.integer("port", ssh.port, 1, 65535, {"", "as `ssh` would; with `identity` alone, `22`"});
   keys.text("user", ssh.user, yaml::free_text(),
-            {"", "as `ssh` would; with `identity` alone, or with `transport: openssh`, `root`"});
+            {"", "as `ssh` would; with `identity` alone, `root`"});
   keys.path("identity", ssh.identity_file,
             {"private key file, readable only by you; used alone (no `ssh_config` or `transport: "
              "openssh`), it bypasses your ssh_config",
@@ -97,7 +85,6 @@ void ssh_keys(Keys& keys, SshAccess& ssh) {
   if (ssh.transport == Transport::libssh2 || ssh.transport == Transport::local)
     keys.refuse("ssh_config", "ssh_config: not with transport: libssh2 or local");
   keys.duration("connect_timeout", ssh.connect_timeout, std::chrono::milliseconds(1), "");
-  keep_meaning(keys, ssh);
 }
 
 // A control that does not tell the nodes apart would cut the wrong machine's power.
@@ -330,9 +317,7 @@ FileFormat cluster_format() {
 }
 
 std::vector<std::string> Node::addresses() const {
-  std::vector<std::string> all{address};
-  all.insert(all.end(), more_addresses.begin(), more_addresses.end());
-  return all;
+  return with_more({address}, more_addresses);
 }
 
 Node docker_node(const std::string& name, const std::string& container) {
