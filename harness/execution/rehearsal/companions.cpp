@@ -6,6 +6,7 @@
 #include "harness/execution/rehearsal/way/test_pod.h"
 #include "harness/foundation/core/addresses.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
@@ -130,10 +131,10 @@ Result<Nanos> start_companions(const NodeCall& copy, const std::vector<Companion
   std::size_t number = kFirstCompanionNumber;
   for (const Companion& one : companions)
     for (const auto& [image, config, sources, secrets] : one.containers) {
-      Argv call{"add_companion", one.name, join(one.ports, " "), mount, std::to_string(number++),
-                image,           config};
-      call.insert(call.end(), sources.begin(), sources.end());
-      ERNSTFALL_CHECK(copy(embedded::companions_sh, call));
+      ERNSTFALL_CHECK(
+          copy(embedded::companions_sh, with_more({"add_companion", one.name, join(one.ports, " "),
+                                                   mount, std::to_string(number++), image, config},
+                                                  sources)));
     }
   return as_duration(copy(embedded::companions_sh,
                           {"start_companions", std::to_string(longest / std::chrono::seconds(1))}));

@@ -6,6 +6,7 @@
 
 #include "embedded/rehearsal.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 namespace {
@@ -178,9 +179,10 @@ class BlockComparison {
   }
 
   Result<Argv> ask_file_system(const std::string& question, const Argv& arguments) const {
-    Argv call{"ask_file_system", replicas_.drbd.disk, replicas_.drbd.mount, question};
-    call.insert(call.end(), arguments.begin(), arguments.end());
-    ERNSTFALL_TRY(Argv lines, replicas_.primary(embedded::replicas_sh, call));
+    ERNSTFALL_TRY(Argv lines, replicas_.primary(embedded::replicas_sh,
+                                                with_more({"ask_file_system", replicas_.drbd.disk,
+                                                           replicas_.drbd.mount, question},
+                                                          arguments)));
     if (lines.empty()) return fail(Errc::protocol, "the Primary does not say which blocks it uses");
     return lines;
   }

@@ -5,6 +5,7 @@
 
 #include "embedded/rehearsal.h"
 #include "harness/foundation/core/json.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/stored.h"
 #include "harness/input/kubernetes/objects.h"
 
@@ -149,9 +150,9 @@ Result<std::vector<ConfinedContainer>> read_pod(const NodeCall& primary, const s
   for (const std::string& config : configs) {
     ERNSTFALL_TRY(ConfinedContainer container,
                   confine_container(config, mark, first_number + containers.size()));
-    Argv call{"describe_sources", cluster.drbd->mount};
-    call.insert(call.end(), container.sources.begin(), container.sources.end());
-    ERNSTFALL_TRY(container.sources, primary(embedded::pod_sh, call));
+    ERNSTFALL_TRY(container.sources,
+                  primary(embedded::pod_sh,
+                          with_more({"describe_sources", cluster.drbd->mount}, container.sources)));
     containers.push_back(std::move(container));
   }
   return containers;

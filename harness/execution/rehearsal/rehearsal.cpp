@@ -134,10 +134,8 @@ NodeCall Rehearsal::on(const std::string& node) const {
   };
 }
 
-Result<Argv> Rehearsal::on_copy(std::string_view script, Argv call, const Argv& more) const {
-  call.insert(call.begin(), "step");
-  call.insert(call.end(), more.begin(), more.end());
-  auto said = on(standby_)(script, call);
+Result<Argv> Rehearsal::on_copy(std::string_view script, const Argv& call, const Argv& more) const {
+  auto said = on(standby_)(script, with_more(with_more({"step"}, call), more));
   // The node kills a step when it ends the rehearsal by itself, and knows why.
   if (!said && said.error().code == Errc::io)
     ERNSTFALL_CHECK(on(standby_)(script, {"still_valid"}));

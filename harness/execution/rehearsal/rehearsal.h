@@ -42,7 +42,7 @@ class Rehearsal final : public CopyExamination {
                                    std::vector<OwedFiles::File> files) const;
   Result<ServedFiles> served_files() const;
   NodeCall on(const std::string& node) const;
-  Result<Argv> on_copy(std::string_view script, Argv call, const Argv& more = {}) const;
+  Result<Argv> on_copy(std::string_view script, const Argv& call, const Argv& more = {}) const;
   ParamValue param(std::string_view name) const;
   void record(std::string_view step, const Result<Text>& result, nlohmann::json numbers = {});
   Result<std::int64_t> unreplicated_bytes(const std::stop_token& stop) const;

@@ -11,6 +11,10 @@
 namespace ernstfall {
 
 using Argv = std::vector<std::string>;
+inline Argv with_more(Argv words, const Argv& more) {
+  words.insert(words.end(), more.begin(), more.end());
+  return words;
+}
 
 // One POSIX-shell command line that gives exactly `argv`. Everything that reaches a shell, here or
 // on a node, goes through this function and no other.

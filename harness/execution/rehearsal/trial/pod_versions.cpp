@@ -9,6 +9,7 @@
 #include "harness/execution/rehearsal/trial/pod_volumes.h"
 #include "harness/execution/rehearsal/trial/versions.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/stored.h"
 #include "harness/input/kubernetes/objects.h"
 
@@ -257,18 +258,16 @@ class PodVersions final : public Versions {
     std::ranges::for_each(built.secrets, site_.keep_secret);
     if (lasts) lasting_[containers_] = spec;
     const std::string signal = json_text_at(image.defaults, {"StopSignal"});
-    Argv call{"add_container",
-              signal.empty() ? "SIGTERM" : signal,
-              std::to_string(json_integer_at(pod_.object, {"spec", "terminationGracePeriodSeconds"})
-                                 .value_or(kUsualGraceSeconds)),
-              spec == chosen_->container() ? "target" : "other",
-              lasts ? probe_commands(spec, containers_) : "",
-              site_.cluster.drbd->mount,
-              std::to_string(containers_),
-              built.image,
-              built.config};
-    call.insert(call.end(), built.sources.begin(), built.sources.end());
-    ERNSTFALL_CHECK(site_.copy(embedded::trial_containers_sh, call));
+    ERNSTFALL_CHECK(site_.copy(
+        embedded::trial_containers_sh,
+        with_more(
+            {"add_container", signal.empty() ? "SIGTERM" : signal,
+             std::to_string(json_integer_at(pod_.object, {"spec", "terminationGracePeriodSeconds"})
+                                .value_or(kUsualGraceSeconds)),
+             spec == chosen_->container() ? "target" : "other",
+             lasts ? probe_commands(spec, containers_) : "", site_.cluster.drbd->mount,
+             std::to_string(containers_), built.image, built.config},
+            built.sources)));
     return {};
   }
 

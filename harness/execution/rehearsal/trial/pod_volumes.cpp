@@ -4,6 +4,7 @@
 #include "embedded/rehearsal.h"
 #include "harness/execution/rehearsal/trial/container.h"
 #include "harness/foundation/core/hash.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/stored.h"
 #include "harness/input/kubernetes/objects.h"
 
@@ -30,9 +31,9 @@ struct VolumeMaker {
 
   Result<std::string> fill(const std::string& name, const Argv& files) const {
     const auto group = fs_group_of(pod.object);
-    Argv call{"fill_volume", name, group ? std::to_string(*group) : ""};
-    call.insert(call.end(), files.begin(), files.end());
-    ERNSTFALL_CHECK(site.copy(embedded::trial_containers_sh, call));
+    ERNSTFALL_CHECK(
+        site.copy(embedded::trial_containers_sh,
+                  with_more({"fill_volume", name, group ? std::to_string(*group) : ""}, files)));
     return name;
   }
 

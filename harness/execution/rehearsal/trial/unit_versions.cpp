@@ -1,6 +1,7 @@
 // unit_versions: the new version is one of the service's units with another command.
 #include "embedded/rehearsal.h"
 #include "harness/execution/rehearsal/trial/versions.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall::trial {
@@ -24,10 +25,11 @@ class UnitVersions final : public Versions {
   Status choose(Version version) override {
     Argv variables(kVariables.begin(), kVariables.end());
     variables.emplace_back(kWithoutIngress);
-    Argv call{"prepare_version", target(), version == Version::next ? site_.request.command : "",
-              site_.cluster.drbd->mount, join(variables, " ")};
-    call.insert(call.end(), units_.begin(), units_.end());
-    ERNSTFALL_CHECK(site_.copy(embedded::trial_versions_sh, call));
+    ERNSTFALL_CHECK(site_.copy(embedded::trial_versions_sh,
+                               with_more({"prepare_version", target(),
+                                          version == Version::next ? site_.request.command : "",
+                                          site_.cluster.drbd->mount, join(variables, " ")},
+                                         units_)));
     return {};
   }
 
