@@ -30,9 +30,7 @@ void add_names_of(const Json& service, const Json& pod, Companion& companion) {
 
 Result<Json> inspect_container(const NodeCall& primary, const std::string& engine,
                                const std::string& name) {
-  ERNSTFALL_TRY(const Json list,
-                as_json(primary(embedded::pod_sh, {"inspect", engine, "container", name})));
-  return list.empty() ? Json() : list.front();
+  return inspected(primary(embedded::pod_sh, {"inspect", engine, "container", name}));
 }
 
 Companion companion_of_engine(const std::string& name, const Json& container) {
@@ -128,14 +126,11 @@ Result<Nanos> start_companions(const NodeCall& copy, const std::vector<Companion
     ERNSTFALL_CHECK(copy(
         embedded::companions_sh,
         {"name_companion", mount, one.address, join(one.host_names, " "), join(one.ports, " ")}));
-  std::size_t number = kFirstCompanionNumber;
   for (const Companion& one : companions)
-    for (const auto& [image, config, sources, secrets] : one.containers) {
+    for (const ConfinedContainer& container : one.containers)
       ERNSTFALL_CHECK(
-          copy(embedded::companions_sh, with_more({"add_companion", one.name, join(one.ports, " "),
-                                                   mount, std::to_string(number++), image, config},
-                                                  sources)));
-    }
+          copy(embedded::companions_sh,
+               container.after({"add_companion", one.name, join(one.ports, " "), mount})));
   return as_duration(copy(embedded::companions_sh,
                           {"start_companions", std::to_string(longest / std::chrono::seconds(1))}));
 }

@@ -1,7 +1,7 @@
 // compare_phase: after a rehearsal, compares the next part of the Primary's and each standby's disk.
 #include "harness/execution/faults/fault.h"
-#include "harness/execution/rehearsal/compare_blocks.h"
 #include "harness/execution/rehearsal/rehearsal.h"
+#include "harness/execution/rehearsal/replicas.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/phases.h"
 #include "harness/foundation/core/units.h"

@@ -50,69 +50,56 @@ Result<FaultStep> step_for_copy(const RunContext& run, const FaultStep& before) 
   return fail_with(Errc::unsupported, Msg::cut_no_standby);
 }
 
-class CutOnCopy {
- public:
-  CutOnCopy(RunContext& run, std::stop_token stop) : run_(run), stop_(std::move(stop)) {}
-
-  Status go(const FaultStep& before) {
-    const auto step = step_for_copy(run_, before);
-    const Result<json> found = step.and_then([this](const FaultStep& one) { return measure(one); });
-    json fields = found ? *found : put_message("why", message_of(found.error()), {});
-    fields["node"] = step ? step->on : "";
-    if (!stop_.stop_requested()) run_.event(kinds::kCutOnCopy, fields);
-    if (!found)
-      run_.progress.note("what a power cut would lose is unknown: " + to_string(found.error()));
-    ERNSTFALL_CHECK(removed_);
-    if (stop_.stop_requested() || run_.aborted)
-      return fail(Errc::cancelled, "the run ended while a power cut was tried on a copy");
-    return {};
-  }
-
- private:
-  Result<json> measure(const FaultStep& step) {
-    ERNSTFALL_TRY(PlannedStep planned, plan_step(run_.nodes, step, run_.options.seed, stop_));
-    if (!planned.keeps_replicating) return fail_with(Errc::unsupported, Msg::cut_needs_detach);
-    Rehearsal rehearsal(run_, planned, std::nullopt, stop_);
-    ERNSTFALL_CHECK(rehearsal.can_cut_power());
-    run_.phase("copy", "trying a power cut on a copy on " + step.on);
-    FaultPlan& plan = planned.plans.front();
-    plan.is_in_history = false;
-    plan.confirm.clear();
-    std::get<ScriptAction>(plan.apply.front()).args.emplace_back("later");
-    const int id = run_.next_aside_id++;
-    InjectOutcome outcome = run_.injector->prepare(id, plan, stop_);
-    if (outcome.problem.empty()) run_.injector->apply(id, plan, outcome, {}, stop_);
-    Result<json> found = fail_with(Errc::refused, outcome.problem);
-    if (outcome.confirmed)
-      while_guarded(run_, stop_,
-                    [&](const std::stop_token& over) { found = rehearsal.cut_power(over); });
-    removed_ = undo_aside(run_, id, plan, run_.within(run_.scenario.node_back_max));
-    if (!removed_) run_.touched = true;
-    return found;
-  }
-
-  RunContext& run_;
-  const std::stop_token stop_;
-  Status removed_;
-};
+// `removed` says whether the copy is gone again.
+Result<json> measure(RunContext& run, const FaultStep& step, const std::stop_token& stop,
+                     Status& removed) {
+  ERNSTFALL_TRY(PlannedStep planned, plan_step(run.nodes, step, run.options.seed, stop));
+  if (!planned.keeps_replicating) return fail_with(Errc::unsupported, Msg::cut_needs_detach);
+  Rehearsal rehearsal(run, planned, std::nullopt, stop);
+  ERNSTFALL_CHECK(rehearsal.can_cut_power());
+  run.phase("copy", "trying a power cut on a copy on " + step.on);
+  FaultPlan& plan = planned.plans.front();
+  plan.is_in_history = false;
+  plan.confirm.clear();
+  std::get<ScriptAction>(plan.apply.front()).args.emplace_back("later");
+  const int id = run.next_aside_id++;
+  InjectOutcome outcome = run.injector->prepare(id, plan, stop);
+  if (outcome.problem.empty()) run.injector->apply(id, plan, outcome, {}, stop);
+  Result<json> found = fail_with(Errc::refused, outcome.problem);
+  if (outcome.confirmed)
+    while_guarded(run, stop,
+                  [&](const std::stop_token& over) { found = rehearsal.cut_power(over); });
+  removed = undo_aside(run, id, plan, run.within(run.scenario.node_back_max));
+  if (!removed) run.touched = true;
+  return found;
+}
 
 }  // namespace
 }  // namespace cut_phase
 
 Status cut_power_on_standby(RunContext& run, const PlannedStep& before,
                             const std::stop_token& stop) {
-  return cut_phase::CutOnCopy(run, stop).go(before.step);
+  Status removed;
+  const auto step = cut_phase::step_for_copy(run, before.step);
+  const Result<Json> found = step.and_then(
+      [&](const FaultStep& one) { return cut_phase::measure(run, one, stop, removed); });
+  Json fields = found ? *found : put_message("why", message_of(found.error()), {});
+  fields["node"] = step ? step->on : "";
+  if (!stop.stop_requested()) run.event(kinds::kCutOnCopy, fields);
+  if (!found)
+    run.progress.note("what a power cut would lose is unknown: " + to_string(found.error()));
+  ERNSTFALL_CHECK(removed);
+  if (stop.stop_requested() || run.aborted)
+    return fail(Errc::cancelled, "the run ended while a power cut was tried on a copy");
+  return {};
 }
 
 // Only the service can tell whether a file on its disk is of any use.
 Status Rehearsal::can_cut_power() {
-  const auto& service = run_.cluster.service;
   if (!run_.cluster.has_web_service()) return fail_with(Errc::unsupported, Msg::reh_no_web_service);
-  if (!service->pods && !service->containers && service->units.empty())
-    return fail_with(Errc::unsupported, Msg::reh_no_units);
-  if (param("service").number == 0) return fail_with(Errc::unsupported, Msg::reh_turned_off);
-  if (!run_.cluster.drbd->also.empty())
-    return fail_with(Errc::unsupported, Msg::cut_several_volumes);
+  if (const Text why = why_no_service(); !why.empty())
+    return fail_with(Errc::unsupported,
+                     why.id == Msg::reh_only_first ? Text(Msg::cut_several_volumes) : why);
   volume_ = describe_volume();
   ERNSTFALL_CHECK(volume_);
   if (volume_->front() == "btrfs") return fail_with(Errc::unsupported, Msg::cut_btrfs);
@@ -128,8 +115,9 @@ Result<nlohmann::json> Rehearsal::read_back(const ServedFiles& served,
     Argv paths;
     for (const OwedFiles::File& file : files) paths.push_back(served.folder + file.name);
     const bool is_last_try = patience.expired();
-    ERNSTFALL_TRY(const Argv lines,
-                  on_copy(embedded::cut_sh, {"read_files", served.host, served.login}, paths));
+    ERNSTFALL_TRY(
+        const Argv lines,
+        on_copy(embedded::cut_sh, with_more({"read_files", served.host, served.login}, paths)));
     if (lines.size() != files.size()) return fail(Errc::protocol, "it did not read every file");
     std::vector<OwedFiles::File> again;
     for (std::size_t i = 0; i < files.size(); ++i) {
@@ -187,16 +175,13 @@ Result<nlohmann::json> Rehearsal::cut_power(const std::stop_token& stop) {
   const TimeNs oldest_at = files.front().acknowledged_at;
 
   // The run's own folder may be among what is lost.
-  const std::string home =
-      served.folder.substr(0, served.folder.rfind('/', served.folder.size() - 2) + 1);
-  const auto started =
-      start_others().and_then([this](Nanos) { return prepare_service(); }).and_then([&] {
-        return start_prepared(served, home, "");
-      });
+  const ServedFiles home{served.host, served.login, served.home() + "/"};
+  const auto started = prepare_service().and_then([&](Nanos) { return start_prepared(home, {}); });
   if (!started)
     return fail_with(Errc::refused, Text(Msg::cut_no_start, {inner(message_of(started.error()))}));
 
-  const ServedFiles fresh{served.host, served.login, home + run_folder(run_.id()) + "-after/"};
+  const ServedFiles fresh{served.host, served.login,
+                          home.folder + run_folder(run_.id()) + "-after/"};
   ERNSTFALL_TRY(nlohmann::json bad, read_back(served, std::move(files)));
   ERNSTFALL_TRY(const bool takes_uploads, keeps_upload(fresh));
   // In a real failover it would have reached other machines, so an error then proves nothing.

@@ -23,7 +23,9 @@ Result<nlohmann::json> as_json(const Result<Argv>& said);
 struct ServedFiles {
   std::string host;
   std::string login;
-  std::string folder;
+  std::string folder;  // ends with "/"
+
+  std::string home() const { return folder.substr(0, folder.rfind('/', folder.size() - 2)); }
 };
 
 struct CalledNode {

@@ -68,6 +68,13 @@ Result<Argv> running_configs(const NodeCall& primary, const std::string& node,
 
 }  // namespace
 
+Result<json> inspected(const Result<Argv>& said) {
+  ERNSTFALL_TRY(const json list, as_json(said));
+  if (!list.is_array() || list.size() != 1)
+    return fail(Errc::protocol, "`inspect` does not describe exactly one object");
+  return list.front();
+}
+
 Text differing_image(const NodeCall& primary, const NodeCall& standby,
                      const std::vector<ConfinedContainer>& containers) {
   for (const ConfinedContainer& container : containers) {
@@ -98,6 +105,7 @@ Result<ConfinedContainer> confine_container(const std::string& config, const std
                                             std::size_t number) {
   const json real = json::parse(config, nullptr, false);
   ConfinedContainer container;
+  container.number = number;
   container.image = json_text_at(real, {"annotations", "io.kubernetes.cri.image-name"});
   if (container.image.empty()) return fail(Errc::protocol, "containerd names no image");
   if (container.image.find(' ') == std::string::npos)

@@ -17,7 +17,16 @@ struct ConfinedContainer {
   std::string config;  // config.json of the OCI runtime specification
   Argv sources;        // of its bind mounts, in order
   Argv secrets;        // values that must not be quoted from its log
+  std::size_t number = 0;
+
+  // A call of a script that takes a container as its last arguments.
+  Argv after(const Argv& call) const {
+    return with_more(with_more(call, {std::to_string(number), image, config}), sources);
+  }
 };
+
+// The one object that `inspect` of Docker or Podman has printed.
+Result<Json> inspected(const Result<Argv>& said);
 
 // The mount for a volume that an image declares, where the rest of the image is read-only.
 nlohmann::json writable_image_volume();

@@ -3,6 +3,7 @@
 #include "harness/execution/rehearsal/rehearsal.h"
 
 #include "embedded/rehearsal.h"
+#include "harness/execution/rehearsal/rehearser.h"
 #include "harness/execution/rehearsal/replicas.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/threads.h"
@@ -108,9 +109,9 @@ Result<Argv> Rehearsal::describe_volume() const {
 }
 
 Result<Argv> Rehearsal::mount_copy() const {
-  Argv mounting = *volume_;
-  mounting.push_back(param("key_file").text);
-  return on_copy(embedded::copy_sh, {"mount_copy"}, mounting);
+  const Argv& volume = *volume_;
+  return on_copy(embedded::copy_sh,
+                 {"mount_copy", volume[0], volume[1], volume[2], param("key_file").text});
 }
 
 Result<ServedFiles> Rehearsal::served_files() const {
@@ -134,8 +135,8 @@ NodeCall Rehearsal::on(const std::string& node) const {
   };
 }
 
-Result<Argv> Rehearsal::on_copy(std::string_view script, const Argv& call, const Argv& more) const {
-  auto said = on(standby_)(script, with_more(with_more({"step"}, call), more));
+Result<Argv> Rehearsal::on_copy(std::string_view script, const Argv& call) const {
+  auto said = on(standby_)(script, with_more({"step"}, call));
   // The node kills a step when it ends the rehearsal by itself, and knows why.
   if (!said && said.error().code == Errc::io)
     ERNSTFALL_CHECK(on(standby_)(script, {"still_valid"}));
@@ -249,9 +250,9 @@ Status Rehearsal::search_storage(OwedFiles& files) const {
 }
 
 Result<Nanos> Rehearsal::start_others() const {
-  return start_companions(
-      [this](std::string_view script, const Argv& call) { return on_copy(script, call); },
-      companions_, run_.cluster.drbd->mount, run_.cluster.scaled(param("start_max").duration()));
+  return start_companions(std::bind_front(&Rehearsal::on_copy, this), companions_,
+                          run_.cluster.drbd->mount,
+                          run_.cluster.scaled(param("start_max").duration()));
 }
 
 // It was started with the Primary's command and variables, which another image may not share.
@@ -262,31 +263,36 @@ Result<Text> Rehearsal::with_image_compared(Result<Text> started) const {
   return fail_with(started.error().code, clauses(differs, message_of(started.error())));
 }
 
-Status Rehearsal::prepare_service() const {
+// Empty if the service can be started on the copy.
+Text Rehearsal::why_no_service() const {
+  const auto& service = run_.cluster.service;
+  if (!service || (!service->pods && !service->containers && service->units.empty()))
+    return Msg::reh_no_units;
+  if (param("service").number == 0) return Msg::reh_turned_off;
+  if (service->has_client()) return Msg::reh_no_web_service;
+  return run_.cluster.drbd->also.empty() ? Text() : only_first_resource(run_.cluster);
+}
+
+// Starts the service's companions first, and returns how long that took.
+Result<Nanos> Rehearsal::prepare_service() const {
   const std::string& mount = run_.cluster.drbd->mount;
+  ERNSTFALL_TRY(const Nanos took, start_others());
   ERNSTFALL_CHECK(containers_);
   if (containers_->empty())
-    ERNSTFALL_CHECK(on_copy(embedded::unit_sh, {"prepare_units", mount, kWithoutIngress},
-                            run_.cluster.service->units));
-  int number = 0;
-  for (const auto& [image, config, sources, secrets] : *containers_)
-    ERNSTFALL_CHECK(on_copy(embedded::pod_sh,
-                            {"prepare_container", mount, std::to_string(number++), image, config},
-                            sources));
-  return {};
+    ERNSTFALL_CHECK(on_copy(embedded::unit_sh, with_more({"prepare_units", mount, kWithoutIngress},
+                                                         run_.cluster.service->units)));
+  for (const ConfinedContainer& container : *containers_)
+    ERNSTFALL_CHECK(on_copy(embedded::pod_sh, container.after({"prepare_container", mount})));
+  return took;
 }
 
-// It is up when the user has logged in and read the run's oldest file.
-Result<Argv> Rehearsal::start_prepared(const ServedFiles& served, const OwedFiles& files) const {
-  const OwedFiles::File& file = files.all().front();
-  return start_prepared(served, served.folder + file.name, file.sha256);
-}
-
-Result<Argv> Rehearsal::start_prepared(const ServedFiles& served, const std::string& path,
-                                       const std::string& sha256) const {
+// The service is up when the user has logged in and read `file`. One without a name is the folder.
+Result<Argv> Rehearsal::start_prepared(const ServedFiles& served,
+                                       const OwedFiles::File& file) const {
   const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
-  return on_copy(embedded::service_sh, {"start_service", std::to_string(limit), param("port").text,
-                                        served.host, served.login, path, sha256});
+  return on_copy(embedded::service_sh,
+                 {"start_service", std::to_string(limit), param("port").text, served.host,
+                  served.login, served.folder + file.name, file.sha256});
 }
 
 trial::Site Rehearsal::trial_site(const TrialRequest& request, NodeCall copy) {
@@ -311,39 +317,25 @@ trial::Site Rehearsal::trial_site(const TrialRequest& request, NodeCall copy) {
 Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& files) {
   ERNSTFALL_CHECK(containers_);
   if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
-  trial::Site site = trial_site(
-      request, [this](std::string_view script, const Argv& call) { return on_copy(script, call); });
+  trial::Site site = trial_site(request, std::bind_front(&Rehearsal::on_copy, this));
   ERNSTFALL_TRY(site.served, served_files());
-  site.start = [&] { return start_prepared(site.served, files); };
+  site.start = [&] { return start_prepared(site.served, files.all().front()); };
   ERNSTFALL_CHECK(start_others());
   trial::try_upgrade(site);
   return {};
 }
 
 bool Rehearsal::start_service(const OwedFiles& files) {
-  const auto& service = run_.cluster.service;
-  const bool known = service && (service->pods || service->containers || !service->units.empty());
-  if (!known || param("service").number == 0) {
-    record("service", fail_with(Errc::unsupported, known ? Msg::reh_turned_off : Msg::reh_no_units),
-           {{"wanted", false}});
-    return false;
-  }
-  if (service->has_client()) {
-    record("service", fail_with(Errc::unsupported, Msg::reh_no_web_service), {{"wanted", false}});
-    return false;
-  }
-  if (!run_.cluster.further_resources().empty()) {
-    record("service", fail_with(Errc::unsupported, only_first_resource(run_.cluster)),
-           {{"wanted", false}});
+  if (const Text why = why_no_service(); !why.empty()) {
+    record("service", fail_with(Errc::unsupported, why), {{"wanted", false}});
     return false;
   }
   nlohmann::json numbers;
   const auto up = [&]() -> Result<Text> {
     if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
     ERNSTFALL_TRY(const ServedFiles served, served_files());
-    ERNSTFALL_TRY(const Nanos before, start_others());
-    ERNSTFALL_CHECK(prepare_service());
-    ERNSTFALL_TRY(Nanos took, as_duration(start_prepared(served, files)));
+    ERNSTFALL_TRY(const Nanos before, prepare_service());
+    ERNSTFALL_TRY(Nanos took, as_duration(start_prepared(served, files.all().front())));
     took += before;
     const std::string others = join(pluck(companions_, &Companion::name), ", ");
     numbers["took_ns"] = took.count();
@@ -363,10 +355,27 @@ Status Rehearsal::ask_service(OwedFiles& files) const {
   Argv paths;
   for (const OwedFiles::File& file : files.missing()) paths.push_back(served.folder + file.name);
   if (paths.empty()) return {};
-  ERNSTFALL_TRY(const Argv hashes,
-                on_copy(embedded::service_sh, {"hash_served", served.host, served.login}, paths));
+  ERNSTFALL_TRY(
+      const Argv hashes,
+      on_copy(embedded::service_sh, with_more({"hash_served", served.host, served.login}, paths)));
   files.found(hashes);
   return {};
+}
+
+std::shared_ptr<const Rehearser> make_rehearser(const RehearsalOptions& options) {
+  const auto look_ahead = [options](RunContext& run, const PlannedStep& planned) {
+    return !options.trial || Rehearsal(run, planned, options.trial, run.stop).look_ahead();
+  };
+  const auto begin = [options](RunContext& run, const PlannedStep& planned,
+                               const std::stop_token& stop) {
+    auto rehearsal = std::make_unique<Rehearsal>(run, planned, options.trial, stop);
+    rehearsal->examine_replicas();
+    return rehearsal;
+  };
+  const auto compare = [options](RunContext& run) {
+    compare_standby_disks(run, options.compare_all);
+  };
+  return std::make_shared<Rehearser>(Rehearser{look_ahead, begin, cut_power_on_standby, compare});
 }
 
 }  // namespace ernstfall

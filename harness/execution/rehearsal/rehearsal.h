@@ -42,7 +42,7 @@ class Rehearsal final : public CopyExamination {
                                    std::vector<OwedFiles::File> files) const;
   Result<ServedFiles> served_files() const;
   NodeCall on(const std::string& node) const;
-  Result<Argv> on_copy(std::string_view script, const Argv& call, const Argv& more = {}) const;
+  Result<Argv> on_copy(std::string_view script, const Argv& call) const;
   ParamValue param(std::string_view name) const;
   void record(std::string_view step, const Result<Text>& result, nlohmann::json numbers = {});
   Result<std::int64_t> unreplicated_bytes(const std::stop_token& stop) const;
@@ -52,10 +52,9 @@ class Rehearsal final : public CopyExamination {
   Result<std::vector<ConfinedContainer>> read_containers();
   Result<Nanos> start_others() const;
   Result<Text> with_image_compared(Result<Text> started) const;
-  Status prepare_service() const;
-  Result<Argv> start_prepared(const ServedFiles& served, const OwedFiles& files) const;
-  Result<Argv> start_prepared(const ServedFiles& served, const std::string& path,
-                              const std::string& sha256) const;
+  Text why_no_service() const;
+  Result<Nanos> prepare_service() const;
+  Result<Argv> start_prepared(const ServedFiles& served, const OwedFiles::File& file) const;
   trial::Site trial_site(const TrialRequest& request, NodeCall copy);
   Status try_upgrade(const TrialRequest& request, const OwedFiles& files);
   bool start_service(const OwedFiles& files);

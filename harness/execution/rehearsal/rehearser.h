@@ -13,6 +13,7 @@ struct RehearsalOptions {
   std::optional<TrialRequest> trial = {};  // for a scenario that is_upgrade_trial()
 };
 
-std::shared_ptr<const Rehearser> make_rehearser(RehearsalOptions options);
+std::shared_ptr<const Rehearser> make_rehearser(
+    const RehearsalOptions& options);  // in rehearsal.cpp
 
 }  // namespace ernstfall

@@ -2,6 +2,7 @@
 // knows it only through these interfaces.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <stop_token>
 
@@ -25,20 +26,19 @@ class CopyExamination {
   virtual void examine_copy(const std::stop_token& stop) = 0;
 };
 
-class Rehearser {
- public:
-  virtual ~Rehearser() = default;
+struct Rehearser {
   // False, with the reason recorded, if a trial cannot succeed. It only reads, before anything else is done.
-  virtual bool look_ahead(RunContext& run, const PlannedStep& planned) const = 0;
+  std::function<bool(RunContext&, const PlannedStep&)> look_ahead;
   // Reads everything from the nodes that needs no copy.
-  virtual std::unique_ptr<CopyExamination> begin(RunContext& run, const PlannedStep& planned,
-                                                 const std::stop_token& stop) const = 0;
+  std::function<std::unique_ptr<CopyExamination>(RunContext&, const PlannedStep&,
+                                                 const std::stop_token&)>
+      begin;
   // Records what a power cut of the Primary would lose now, or why that cannot be found out. `before`
   // is the step that follows. An error means that the run must not go on.
-  virtual Status cut_power_on_copy(RunContext& run, const PlannedStep& before,
-                                   const std::stop_token& stop) const = 0;
+  std::function<Status(RunContext&, const PlannedStep& before, const std::stop_token&)>
+      cut_power_on_copy;
   // Records what is known about the disks of each rehearsed standby, even if it may read nothing.
-  virtual void compare_disks(RunContext& run) const = 0;
+  std::function<void(RunContext&)> compare_disks;
 };
 
 }  // namespace ernstfall

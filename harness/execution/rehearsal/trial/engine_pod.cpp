@@ -2,6 +2,7 @@
 #include "harness/execution/rehearsal/trial/engine_pod.h"
 
 #include "embedded/rehearsal.h"
+#include "harness/execution/rehearsal/pod.h"
 #include "harness/execution/rehearsal/trial/pod_settings.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
@@ -10,13 +11,6 @@ namespace ernstfall::trial {
 namespace {
 
 using nlohmann::json;
-
-Result<json> inspected(const Result<Argv>& said) {
-  ERNSTFALL_TRY(const json list, as_json(said));
-  if (!list.is_array() || list.size() != 1)
-    return fail(Errc::protocol, "`inspect` does not describe exactly one object");
-  return list.front();
-}
 
 // Podman 4 prints the entrypoint as one text, so it is taken from the whole command line.
 void take_command(const json& container, const json& defaults, json& spec) {

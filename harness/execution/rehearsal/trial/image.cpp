@@ -2,7 +2,6 @@
 #include "harness/execution/rehearsal/trial/image.h"
 
 #include "embedded/rehearsal.h"
-#include "harness/execution/rehearsal/pod.h"
 #include "harness/input/kubernetes/objects.h"
 
 namespace ernstfall::trial {
@@ -24,9 +23,8 @@ std::string repository_of(const std::string& image) {
 }
 
 Status look_for_image(const NodeCall& standby, const std::string& name, Pull pull) {
-  Argv call = fetch_call(name, pull);
-  call.emplace_back("look");
-  ERNSTFALL_CHECK(standby(embedded::trial_containers_sh, call));
+  ERNSTFALL_CHECK(
+      standby(embedded::trial_containers_sh, with_more(fetch_call(name, pull), {"look"})));
   return {};
 }
 

@@ -145,12 +145,10 @@ Result<Counts> Inventory::count_files() const {
 
 Result<Counts> Inventory::take() {
   ERNSTFALL_CHECK(call({"keep_login", "0", site_.served.login}));
-  const std::string& folder = site_.served.folder;
   if (site_.request.all_users)
     ERNSTFALL_CHECK(add_all_users());
   else
-    spaces_.push_back(
-        {folder.substr(0, folder.rfind('/', folder.size() - 2)), "0", site_.cluster.service->user});
+    spaces_.push_back({site_.served.home(), "0", site_.cluster.service->user});
   return count_files();
 }
 
@@ -163,11 +161,6 @@ Result<Counts> Inventory::compare() const {
       if (!now.contains(id)) ++counts.lost_access;
   }
   return counts;
-}
-
-Status Inventory::upload() const {
-  ERNSTFALL_CHECK(call({"try_upload", site_.served.host, site_.served.folder}));
-  return {};
 }
 
 }  // namespace ernstfall::trial

@@ -29,7 +29,6 @@ class Inventory {
   explicit Inventory(const Site& site) : site_(site) {}
   Result<Counts> take();
   Result<Counts> compare() const;
-  Status upload() const;
 
  private:
   struct Space {

@@ -38,11 +38,6 @@ std::string port_of(const json& handler, const json& container) {
   return port.is_string() ? port.get<std::string>() : dump_json(port);
 }
 
-// Empty: the pod's own address.
-std::string host_in(const json& handler) {
-  return json_text_at(handler, {"host"});
-}
-
 // The kubelet expands only the variables whose values stand in the specification.
 Argv with_fixed_variables(const Argv& words, const json& container) {
   Settings variables;
@@ -61,7 +56,7 @@ std::string curl_settings(const json& get) {
   return settings;
 }
 
-// Empty: it cannot be run here.
+// Empty: it cannot be run here. An empty host is the pod's own address.
 Argv command_of(const json& container, const char* kind, std::size_t number) {
   const json& probe = json_at(container, {kind});
   const std::string timeout_s =
@@ -70,12 +65,12 @@ Argv command_of(const json& container, const char* kind, std::size_t number) {
     return {"probe_http",
             timeout_s,
             json_at(get, {"scheme"}) == "HTTPS" ? "https" : "http",
-            host_in(get),
+            text_of(get, "host"),
             port_of(get, container),
             text_of(get, "path"),
             curl_settings(get)};
   if (const json& socket = json_at(probe, {"tcpSocket"}); socket.is_object())
-    return {"probe_tcp", host_in(socket), port_of(socket, container)};
+    return {"probe_tcp", text_of(socket, "host"), port_of(socket, container)};
   Argv words = with_fixed_variables(texts_of(json_at(probe, {"exec"}), "command"), container);
   if (!words.empty())
     words.insert(words.begin(), {"probe_exec", timeout_s, std::to_string(number)});

@@ -18,7 +18,6 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::array kContainerLists{"initContainers", "containers"};
 constexpr int kUsualGraceSeconds = 30;
 
 std::string name_in(const json& container) {
@@ -70,8 +69,11 @@ class PodVersions final : public Versions {
     const std::string address = json_text_at(old_.object, {"status", "podIP"});
     if (!address.empty())
       ERNSTFALL_CHECK(site_.copy(embedded::trial_versions_sh, {"note_pod_address", address}));
-    ERNSTFALL_CHECK(fetch_images(old_));
-    ERNSTFALL_CHECK(fetch_images(new_));
+    for (Form* form : {&old_, &new_})
+      for (const json* container : all_containers(form->object)) {
+        if (form->images.contains(image_in(*container))) continue;
+        ERNSTFALL_TRY(form->images[image_in(*container)], image_for(*form, *container));
+      }
     const std::string& pinned = new_.image().pinned;
     if (manifest_.is_null() && pinned == old_.image().pinned)
       return fail_with(Errc::refused, {Msg::try_same_image, {pinned}});
@@ -212,7 +214,7 @@ class PodVersions final : public Versions {
   // Init containers often have the service's own image, and are upgraded with it.
   void replace_image() {
     const std::string before = image_in(new_.container());
-    for (const char* list : kContainerLists)
+    for (const char* list : {"initContainers", "containers"})
       for (json& container : new_.object["spec"][list])
         if (image_in(container) == before) container["image"] = site_.request.image;
   }
@@ -228,25 +230,14 @@ class PodVersions final : public Versions {
     return pull == Pull::never ? pull : Pull::always;
   }
 
-  Result<Image> fetch_one(const std::string& name, Pull pull) const {
+  // An image that the new version does not pull is that of the old one, which is fetched first.
+  Result<Image> image_for(const Form& form, const json& container) const {
+    const bool is_old = &form == &old_;
+    const std::string name = is_old ? running_image(form.object, container) : image_in(container);
+    const std::optional<Pull> pull = is_old ? Pull::if_missing : pull_of_new(container);
+    if (!pull) return old_.images.at(name);
     return outside_kubernetes_ ? fetch_engine_image(site_.copy, outside_kubernetes_->engine, name)
-                               : fetch_image(site_.copy, name, pull);
-  }
-
-  Status fetch_images(Form& form) {
-    for (const json* container : all_containers(form.object)) {
-      const std::string name = image_in(*container);
-      if (form.images.contains(name)) continue;
-      if (&form == &old_) {
-        ERNSTFALL_TRY(form.images[name],
-                      fetch_one(running_image(form.object, *container), Pull::if_missing));
-      } else if (const auto pull = pull_of_new(*container)) {
-        ERNSTFALL_TRY(form.images[name], fetch_one(name, *pull));
-      } else {
-        form.images[name] = old_.images.at(name);
-      }
-    }
-    return {};
+                               : fetch_image(site_.copy, name, *pull);
   }
 
   // Only a container that `lasts` is probed.
@@ -258,16 +249,13 @@ class PodVersions final : public Versions {
     std::ranges::for_each(built.secrets, site_.keep_secret);
     if (lasts) lasting_[containers_] = spec;
     const std::string signal = json_text_at(image.defaults, {"StopSignal"});
+    const auto grace_s = json_integer_at(pod_.object, {"spec", "terminationGracePeriodSeconds"});
     ERNSTFALL_CHECK(site_.copy(
         embedded::trial_containers_sh,
-        with_more(
-            {"add_container", signal.empty() ? "SIGTERM" : signal,
-             std::to_string(json_integer_at(pod_.object, {"spec", "terminationGracePeriodSeconds"})
-                                .value_or(kUsualGraceSeconds)),
-             spec == chosen_->container() ? "target" : "other",
-             lasts ? probe_commands(spec, containers_) : "", site_.cluster.drbd->mount,
-             std::to_string(containers_), built.image, built.config},
-            built.sources)));
+        built.after({"add_container", signal.empty() ? "SIGTERM" : signal,
+                     std::to_string(grace_s.value_or(kUsualGraceSeconds)),
+                     spec == chosen_->container() ? "target" : "other",
+                     lasts ? probe_commands(spec, containers_) : "", site_.cluster.drbd->mount})));
     return {};
   }
 

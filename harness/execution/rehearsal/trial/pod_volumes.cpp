@@ -74,14 +74,6 @@ struct VolumeMaker {
   }
 };
 
-bool is_mounted(const json& volume, const json& pod) {
-  return std::ranges::any_of(all_containers(pod), [&volume](const json* container) {
-    return std::ranges::any_of(json_at(*container, {"volumeMounts"}), [&volume](const json& mount) {
-      return json_at(mount, {"name"}) == json_at(volume, {"name"});
-    });
-  });
-}
-
 }  // namespace
 
 std::optional<std::int64_t> fs_group_of(const json& pod) {
@@ -93,7 +85,7 @@ Result<Settings> make_volumes(const Site& site, const Pod& pod, int round,
   const VolumeMaker maker{site, pod, former_group};
   Settings names;
   for (const json& volume : json_at(pod.object, {"spec", "volumes"})) {
-    if (!is_mounted(volume, pod.object)) continue;
+    if (!is_mounted_in(json_at(pod.object, {"spec"}), volume)) continue;
     ERNSTFALL_TRY(const std::string name,
                   maker.make(volume, fmt::format("-{}-{}", round, names.size())));
     names[json_text_at(volume, {"name"})] = name;

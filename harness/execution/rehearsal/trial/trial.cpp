@@ -128,7 +128,8 @@ class Trial {
   }
 
   Result<Text> upload() {
-    ERNSTFALL_CHECK(inventory_.upload());
+    ERNSTFALL_CHECK(site_.copy(embedded::trial_inventory_sh,
+                               {"try_upload", site_.served.host, site_.served.folder}));
     return Text(Msg::try_uploaded);
   }
 

@@ -28,12 +28,12 @@ std::vector<TestPod> plan_test_pods(const ApiLists& api, const UserPath& path,
                                     const std::string& standby, const std::string& mark);
 // For a namespace that takes no further pod, as under a quota that the real one uses up.
 void move_elsewhere(TestPod& pod);
-// Below every other pod, so a test pod displaces none and makes way for any.
 // The user as whom Kubernetes creates this pod. Empty for a controller that is not its own.
 std::string controller_account(const Json& pod);
 // Whether the template differs from the running pod in what the kubelet checks only after the
 // point at which the test pod is held.
 bool has_late_checks(const TestPod& pod);
+// Below every other pod, so a test pod displaces none and makes way for any.
 Json test_priority_class(const std::string& mark);
 // Copies that treat each test pod as its real one. They change nothing between other pods.
 std::vector<Json> test_policies(const ApiLists& api, const std::vector<TestPod>& pods,

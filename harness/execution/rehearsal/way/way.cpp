@@ -16,10 +16,6 @@ constexpr Nanos kLookAgainAfter = std::chrono::seconds(1);
 constexpr std::size_t kLongestReason = 400;
 constexpr const char* kDryRun = "--dry-run=server";
 
-Json not_wanted() {
-  return {{"wanted", false}};
-}
-
 Json leaving_out(const std::vector<Text>& parts) {
   return parts.empty() ? Json() : put_message("left_out", {Msg::name_only, {parts}}, {});
 }
@@ -66,11 +62,10 @@ Result<Text> in_doubt(Result<Text> result, const Text& doubt) {
 
 Result<std::vector<Connection>> ways_to_node(const Site& site) {
   Result<Argv> ports = Argv();
-  if (const auto containers = site.cluster.service.value_or(ServiceConfig()).containers) {
-    Argv call = containers->names;
-    call.insert(call.begin(), {"published_ports", containers->engine});
-    ports = site.on(site.primary)(embedded::way_connect_sh, call);
-  }
+  if (const auto containers = site.cluster.service.value_or(ServiceConfig()).containers)
+    ports = site.on(site.primary)(
+        embedded::way_connect_sh,
+        with_more({"published_ports", containers->engine}, containers->names));
   if (ports && ports->empty())
     ports = site.on(site.standby)(embedded::way_connect_sh, {"ports_on_copy"});
   ERNSTFALL_CHECK(ports);
@@ -93,10 +88,10 @@ class PodTrial {
 
  private:
   // Empty if the API takes them.
-  Result<std::string> refusal_of(const std::vector<Json>& objects, Argv options) const {
+  Result<std::string> refusal_of(const std::vector<Json>& objects, const Argv& options) const {
     const Json list{{"apiVersion", "v1"}, {"kind", "List"}, {"items", objects}};
-    options.insert(options.begin(), {"create", dump_json(list)});
-    ERNSTFALL_TRY(const Argv said, site_.control(embedded::way_test_pod_sh, options));
+    ERNSTFALL_TRY(const Argv said, site_.control(embedded::way_test_pod_sh,
+                                                 with_more({"create", dump_json(list)}, options)));
     return elide(join(said, " "), kLongestReason);
   }
 
@@ -222,9 +217,9 @@ class PodTrial {
       for (const Attempt& attempt : one.attempts)
         if (attempt.kind == "echo") add_once(ports[attempt.host], std::to_string(attempt.port));
     const NodeCall standby = site_.on(site_.standby);
-    for (auto [address, call] : ports) {
-      call.insert(call.begin(), {"listen_in_pod", address});
-      ERNSTFALL_CHECK(standby(embedded::way_connect_sh, call));
+    for (const auto& [address, numbers] : ports) {
+      ERNSTFALL_CHECK(
+          standby(embedded::way_connect_sh, with_more({"listen_in_pod", address}, numbers)));
       if (has_policies_)
         ERNSTFALL_CHECK(standby(embedded::way_connect_sh, {"await_policies", address}));
     }
@@ -265,7 +260,7 @@ void try_way_to_node(const Site& site) {
       in_doubt(try_connections(site, *connections, left_out),
                site.cluster.serves_from_containers() ? Msg::way_engine_opens : Text());
   const bool cannot_tell = !result && result.error().code == Errc::unsupported;
-  site.record("way", result, cannot_tell ? not_wanted() : leaving_out(left_out));
+  site.record("way", result, cannot_tell ? Json{{"wanted", false}} : leaving_out(left_out));
 }
 
 }  // namespace ernstfall::way
