@@ -1,5 +1,5 @@
 // plan_instructions: the README beside a plan's files: the commands for each step, to paste.
-#include "harness/analysis/remedy/step_script.h"
+#include "harness/analysis/remedy/steps.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 #include "reports/pages/plan_words.h"

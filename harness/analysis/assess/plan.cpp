@@ -5,7 +5,7 @@
 
 #include "harness/analysis/assess/everyday.h"
 #include "harness/execution/faults/fault.h"
-#include "harness/execution/suite/shortest_run.h"
+#include "harness/execution/suite/price.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {

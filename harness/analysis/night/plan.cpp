@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "harness/analysis/archive/proof.h"
-#include "harness/execution/suite/shortest_run.h"
+#include "harness/execution/suite/price.h"
 #include "harness/foundation/lang/named.h"
 
 namespace ernstfall {

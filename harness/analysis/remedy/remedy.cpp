@@ -179,10 +179,7 @@ Status add_folders(const fs::path& root, std::map<std::string, fs::path>& folder
 }
 
 std::vector<std::string> names_of(const std::map<std::string, fs::path>& folders) {
-  std::vector<std::string> names;
-  names.reserve(folders.size());
-  for (const auto& [name, folder] : folders) names.push_back(name);
-  return names;
+  return pluck(folders, [](const auto& one) { return one.first; });
 }
 
 // `names`: the remedies that it may need.

@@ -1,7 +1,6 @@
 // step_script: what is special about one step, followed by take_step.sh, which all steps share.
-#include "harness/analysis/remedy/step_script.h"
-
 #include "embedded/remedy.h"
+#include "harness/analysis/remedy/steps.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/remote/ssh_settings.h"
 #include "harness/foundation/remote/sudo.h"

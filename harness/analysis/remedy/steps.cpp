@@ -82,12 +82,8 @@ std::vector<StepScript> Step::all_scripts() const {
 
 Step fit_remedy(const Remedy& whole, const Remedies& remedies, const Variables& variables) {
   const Remedy remedy = with_parts_that_apply(whole, variables);
-  Step step{.remedy = remedy,
-            .lacks = {},
-            .excluded_by = {},
-            .unset = {},
-            .scripts = {},
-            .pause_service = {}};
+  Step step;
+  step.remedy = remedy;
   const RemedyPart pause{{"manager"}, "pause-service.sh", remedies.pause_service};
   std::vector<RemedyPart> parts = remedy.parts;
   if (remedy.stops_service) parts.push_back(pause);

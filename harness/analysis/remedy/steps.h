@@ -9,6 +9,11 @@ namespace ernstfall {
 
 inline constexpr std::string_view kScriptHead = "#!/bin/sh\n# A step of `ernstfall plan`.";
 
+inline constexpr const char* kStepScriptFile = "step.sh";
+inline constexpr const char* kStepClusterFile = "cluster.yaml";
+// In place of an entry's address: wherever DNS leads the service's name.
+inline constexpr const char* kEntryByName = "dns";
+
 // Begins the version of a remedy that is not shipped, which `check` cannot compare with anything.
 inline constexpr const char* kOwnVersion = "own-";
 
@@ -37,6 +42,11 @@ struct Step {
 };
 
 Step fit_remedy(const Remedy& whole, const Remedies& remedies, const Variables& variables);
+
+// The one script that the owner runs for a step, which calls those of the nodes over SSH.
+// `cluster` is the one before any step of the plan. `program` is this one, which proves the step.
+std::string step_script(const Step& step, const Cluster& cluster, const Variables& variables,
+                        const std::string& program);
 
 Cluster cluster_after(const Remedy& remedy, Cluster cluster, const Variables& variables);
 // Whether the cluster file has the roles that the remedy would add, and any runbook for the usual one.

@@ -235,9 +235,7 @@ Error unknown_name(const std::string& name, const std::vector<std::string>& know
 }
 
 std::vector<std::string> node_variables() {
-  std::vector<std::string> names;
-  for (const auto& variable : remedy_variables::kNodes) names.emplace_back(variable.name);
-  return names;
+  return pluck(remedy_variables::kNodes, [](const auto& one) { return std::string(one.name); });
 }
 
 std::vector<std::string> setting_variables() {

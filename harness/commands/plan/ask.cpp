@@ -3,7 +3,6 @@
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/plan/journals.h"
 #include "harness/commands/plan/plan.h"
-#include "harness/commands/plan/told.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/setup/twin_lab.h"
 #include "harness/execution/inject/executor.h"

@@ -1,5 +1,5 @@
 // files: writes the page of a plan, and the scripts of its steps.
-#include "harness/analysis/remedy/step_script.h"
+#include "harness/analysis/remedy/steps.h"
 #include "harness/commands/plan/plan.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/stored_cluster.h"

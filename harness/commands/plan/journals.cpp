@@ -153,15 +153,13 @@ std::vector<JournalCount> ask_journals(const NodeSet& nodes, const std::vector<R
                                        const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   const Deadline deadline = Deadline::after(cluster.scaled(journals::kAskMax));
-  const std::vector<std::string> answers = in_parallel(cluster.nodes, [&](const Node& node) {
+  const auto answers = in_parallel(cluster.nodes, [&](const Node& node) {
     const bool watches_line = cluster.drbd && node.has_role("drbd-primary");
     const auto said = exec_script(*nodes.remote(node.name), embedded::plan_journals_sh,
                                   {watches_line ? cluster.drbd->resource : ""}, deadline, stop);
-    return said ? said->out : std::string();
+    return std::pair(node.name, said ? said->out : std::string());
   });
-  std::map<std::string, std::string> said;
-  for (std::size_t i = 0; i < answers.size(); ++i) said[cluster.nodes[i].name] = answers[i];
-  return count_in_journals(cluster, said, runs);
+  return count_in_journals(cluster, {answers.begin(), answers.end()}, runs);
 }
 
 }  // namespace ernstfall

@@ -1,7 +1,7 @@
 // lab_twin: starts the lab of a plan, and runs the scripts of its steps there.
 #include <cmath>
 
-#include "harness/analysis/remedy/step_script.h"
+#include "harness/analysis/remedy/steps.h"
 #include "harness/analysis/twin/plan_topology.h"
 #include "harness/analysis/twin/twin.h"
 #include "harness/commands/plan/twin.h"
@@ -103,11 +103,10 @@ Status copy_between(Remote& from, Remote& to, const std::string& path,
   return said.ok() ? Status() : fail(Errc::io, "{}: {}", path, said.summary());
 }
 
-class LabMachines : public TwinMachines {
+class LabTwin : public PlanTwin {
  public:
-  LabMachines(Cluster plain, Variables variables)
-      : plain_(std::move(plain)), variables_(std::move(variables)) {}
-  ~LabMachines() override { warn_on(lab_down(plain_.name, !keeps_disks_)); }
+  using PlanTwin::PlanTwin;
+  ~LabTwin() override { warn_on(lab_down(plain_.name, !keeps_disks_)); }
 
   Status reset() override {
     ERNSTFALL_TRY(const ProcessResult said, run_own({"lab", "reset", "--lab", plain_.name},
@@ -154,13 +153,6 @@ class LabMachines : public TwinMachines {
     ERNSTFALL_TRY(const Topology lab, store.topology());
     return restore_route(store, lab, stop);
   }
-
-  void keep_disks() override { keeps_disks_ = true; }
-
- private:
-  const Cluster plain_;
-  const Variables variables_;
-  bool keeps_disks_ = false;
 };
 
 }  // namespace
@@ -176,8 +168,9 @@ void note_twin_needs(const PlanRequest& request, const PlanSubject& subject, Pla
   }
 }
 
-Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& subject,
-                                const PlanReport& report) {
+Result<std::unique_ptr<PlanTwin>> start_lab_twin(const PlanRequest& request,
+                                                 const PlanSubject& subject,
+                                                 const PlanReport& report) {
   const std::string name = twin_name(subject.cluster, "-plan");
   ERNSTFALL_TRY(const fs::path model, model_of(request, subject.cluster));
   ERNSTFALL_TRY(const std::string text,
@@ -194,8 +187,8 @@ Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& s
   if (twin.runbook && !has_runbook(subject.cluster)) twin.runbook = {{}, {}, twin.runbook->repair};
   ERNSTFALL_TRY(Variables variables, twin_variables(subject, twin, lab));
   ERNSTFALL_TRY(const std::string original, read_file(model));
-  return PlanTwin(
-      subject, std::make_unique<LabMachines>(twin, variables), twin, variables,
+  return std::make_unique<LabTwin>(
+      subject, twin, variables,
       original + (lab.runs_opencloud ? "opencloud" : "") + (lab.drbd_nine ? "9" : "") + reactor +
           (request.cluster.file.empty() ? "" : copied_identity(subject.cluster, report, lab)));
 }

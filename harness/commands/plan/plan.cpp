@@ -57,11 +57,9 @@ Status measure_on_twin(const PlanRequest& request, const PlanSubject& subject, P
   }
   if (!report.is_whole && std::ranges::none_of(report.steps, &PlanStep::awaits_twin)) return {};
   ERNSTFALL_CHECK(write_plan(request, subject, report));
-  ERNSTFALL_TRY(PlanTwin twin, start_lab_twin(request, subject, report));
-  return measure_steps(request, subject, report, twin);
+  ERNSTFALL_TRY(const auto twin, start_lab_twin(request, subject, report));
+  return measure_steps(request, subject, report, *twin);
 }
-
-}  // namespace
 
 Result<PlanSubject> read_subject(const PlanRequest& request) {
   PlanSubject subject;
@@ -82,6 +80,8 @@ Result<PlanSubject> read_subject(const PlanRequest& request) {
   ERNSTFALL_TRY(subject.variables, variables_of(subject.cluster, subject.set));
   return subject;
 }
+
+}  // namespace
 
 Result<PlanReport> list_steps(const PlanRequest& request, const PlanSubject& subject) {
   ERNSTFALL_TRY(const auto chosen,

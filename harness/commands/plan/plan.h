@@ -3,6 +3,8 @@
 
 #include "harness/analysis/plan/plan_report.h"
 #include "harness/commands/run/one_run.h"
+#include "harness/execution/inject/executor.h"
+#include "harness/execution/path/path.h"
 
 namespace ernstfall {
 
@@ -33,8 +35,10 @@ struct PlanSubject {
 // The whole of `ernstfall plan`. Call while the process still has one thread.
 Result<ExitCode> plan_cluster(const PlanRequest& request);
 
-Result<PlanSubject> read_subject(const PlanRequest& request);
 Result<PlanReport> list_steps(const PlanRequest& request, const PlanSubject& subject);
+// What the real nodes add to the variables. It only reads, and fails if the Primary does not answer.
+Result<ToldByNodes> ask_for_variables(const PlanSubject& subject, const NodeSet& nodes,
+                                      const UserPath& path, const std::stop_token& stop);
 // Completes the variables by what the real nodes say, lists the steps anew, and notes the rest.
 Status ask_nodes(const PlanRequest& request, PlanSubject& subject, PlanReport& report);
 Status ask_nodes_in_child(const PlanRequest& request, PlanSubject& subject, PlanReport& report);

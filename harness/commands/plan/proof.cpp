@@ -1,7 +1,7 @@
 // proof: stores a file through each entry and reads it back, and compares the open ports.
 #include "harness/commands/plan/proof.h"
 
-#include "harness/analysis/remedy/step_script.h"
+#include "harness/analysis/remedy/steps.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/plan/open_ports.h"
 #include "harness/foundation/core/files.h"

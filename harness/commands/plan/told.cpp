@@ -1,7 +1,6 @@
 // told: the ingress controller, the nodes of Kubernetes, and the network between the nodes.
-#include "harness/commands/plan/told.h"
-
 #include "harness/analysis/remedy/inner_network.h"
+#include "harness/commands/plan/plan.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"

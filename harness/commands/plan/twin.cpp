@@ -5,12 +5,11 @@
 
 namespace ernstfall {
 
-PlanTwin::PlanTwin(const PlanSubject& subject, std::unique_ptr<TwinMachines> machines,
-                   Cluster cluster, Variables variables, std::string identity)
-    : subject_(subject),
-      machines_(std::move(machines)),
-      plain_(std::move(cluster)),
+PlanTwin::PlanTwin(const PlanSubject& subject, Cluster cluster, Variables variables,
+                   std::string identity)
+    : plain_(std::move(cluster)),
       variables_(std::move(variables)),
+      subject_(subject),
       identity_(std::move(identity)) {}
 
 void PlanTwin::add(const Remedy& remedy) {
@@ -26,7 +25,7 @@ Status PlanTwin::catch_up(const std::stop_token& stop, const Around& around_last
   if (must_reset_) {
     fmt::print(stderr, "plan: resetting the staging copy\n");
     applied_ = 0;
-    ERNSTFALL_CHECK(machines_->reset());
+    ERNSTFALL_CHECK(reset());
     must_reset_ = false;
   }
   while (applied_ < steps_.size()) {
@@ -34,9 +33,9 @@ Status PlanTwin::catch_up(const std::stop_token& stop, const Around& around_last
     if (!step.fits())
       return fail(Errc::unsupported, "the staging copy differs from the cluster in: {}",
                   join(step.lacks.empty() ? step.excluded_by : step.lacks, ", "));
-    const auto take = [&] { return machines_->take(step, stop); };
-    Status applied = around_last && has_begun_last() ? around_last(take) : take();
-    if (applied) applied = machines_->age(stop);
+    const auto take_it = [&] { return take(step, stop); };
+    Status applied = around_last && has_begun_last() ? around_last(take_it) : take_it();
+    if (applied) applied = age(stop);
     must_reset_ = !applied;
     ERNSTFALL_CHECK(applied);
   }

@@ -1,7 +1,6 @@
 // fault_step: one step of a scenario. All its targets are prepared (journal, dead-man) before the first
 // is touched; then they begin together and end together.
 #include "harness/execution/run/guards/bad_moment.h"
-#include "harness/execution/run/guards/fresh_start.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/phases.h"
 #include "harness/execution/run/protection/protection.h"

@@ -5,11 +5,8 @@
 
 #include "harness/execution/path/read_path.h"
 #include "harness/execution/run/guards/bad_moment.h"
-#include "harness/execution/run/guards/found_state.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/guards/in_progress.h"
-#include "harness/execution/run/guards/runbook_reach.h"
-#include "harness/execution/run/guards/stray_pods.h"
 #include "harness/execution/run/protection/protection.h"
 #include "harness/execution/run/recovery/runbook_steps.h"
 #include "harness/execution/run/run_folder.h"

@@ -2,7 +2,6 @@
 #include "harness/execution/run/runner.h"
 
 #include "harness/execution/run/guards/bad_moment.h"
-#include "harness/execution/run/guards/fresh_start.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/phases.h"
 #include "harness/execution/run/timed_crashes.h"

@@ -2,29 +2,42 @@
 #include "harness/execution/suite/levels.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
-#include <span>
+
+#include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
 namespace {
 
-struct UnitName {
-  double factor;
-  std::string_view name;
+// How the values of one kind are written.
+struct LevelUnits {
+  ParamValue::Kind kind;
+  double smallest_part;  // that the kind can hold: half a byte is none
+  double step;           // from each unit to the next
+  std::string_view names;
 };
+constexpr std::array<LevelUnits, 6> kLevelUnits{
+    {{ParamValue::Kind::duration, 1, 1000, "ns,us,ms,s"},
+     {ParamValue::Kind::bytes, 1, 1024, "B,KiB,MiB,GiB"},
+     {ParamValue::Kind::bitrate, 1e-3, 1000, "bit,kbit,Mbit,Gbit"},
+     {ParamValue::Kind::frequency, 1e-3, 1, "Hz"},
+     {ParamValue::Kind::percent, 1e-2, 1, "%"},
+     {ParamValue::Kind::integer, 1, 1, ""}}};
 
-// Rounded to as many digits as a reader takes in, in the largest unit that leaves a whole digit.
-std::string in_unit(double value, std::span<const UnitName> units, double smallest_part) {
-  const UnitName* unit = &units.front();
-  for (const UnitName& candidate : units)
-    if (value >= candidate.factor) unit = &candidate;
-  // No fraction below what the kind can hold: half a byte is none.
-  const double least = std::max(smallest_part / unit->factor, 1e-6);
-  const double rounded = std::round(value / unit->factor / least) * least;
-  std::string text = fmt::format("{:.6f}", rounded);
+// A value as parse_param() reads it, in the largest unit that leaves a whole digit: 126ms, 1.25MiB.
+std::string level_text(ParamValue::Kind kind, double value) {
+  const LevelUnits* units = find_by(kLevelUnits, &LevelUnits::kind, kind);
+  if (units == nullptr) return {};
+  const Argv names = split(units->names, ',');
+  std::size_t unit = 0;
+  double factor = 1;
+  for (; unit + 1 < names.size() && value >= factor * units->step; ++unit) factor *= units->step;
+  const double least = std::max(units->smallest_part / factor, 1e-6);
+  std::string text = fmt::format("{:.6f}", std::round(value / factor / least) * least);
   text.erase(text.find_last_not_of('0') + 1);
   if (text.back() == '.') text.pop_back();
-  return text + std::string(unit->name);
+  return text + names.at(unit);
 }
 
 double to_three_digits(double value) {
@@ -41,35 +54,6 @@ double rounded(ParamValue::Kind kind, double value) {
 }
 
 }  // namespace
-
-std::string level_text(ParamValue::Kind kind, double value) {
-  static constexpr UnitName kTimes[] = {{1, "ns"}, {1e3, "us"}, {1e6, "ms"}, {1e9, "s"}};
-  static constexpr UnitName kBytes[] = {
-      {1, "B"}, {1024.0, "KiB"}, {1048576.0, "MiB"}, {1073741824.0, "GiB"}};
-  static constexpr UnitName kRates[] = {{1, "bit"}, {1e3, "kbit"}, {1e6, "Mbit"}, {1e9, "Gbit"}};
-  static constexpr UnitName kFrequencies[] = {{1, "Hz"}};
-  static constexpr UnitName kPercent[] = {{1, "%"}};
-  static constexpr UnitName kWhole[] = {{1, ""}};
-  switch (kind) {
-    case ParamValue::Kind::duration:
-      return in_unit(value, kTimes, 1);
-    case ParamValue::Kind::bytes:
-      return in_unit(value, kBytes, 1);
-    case ParamValue::Kind::bitrate:
-      return in_unit(value, kRates, 1e-3);
-    case ParamValue::Kind::frequency:
-      return in_unit(value, kFrequencies, 1e-3);
-    case ParamValue::Kind::percent:
-      return in_unit(value, kPercent, 1e-2);
-    case ParamValue::Kind::integer:
-      return in_unit(value, kWhole, 1);
-    case ParamValue::Kind::text:
-    case ParamValue::Kind::boolean:
-    case ParamValue::Kind::object:
-      return {};
-  }
-  return {};
-}
 
 Result<std::vector<ParamValue>> threshold_levels(const Threshold& threshold) {
   const double low = threshold.from.number;

@@ -5,7 +5,6 @@
 //           write them: 126ms, not 125.892541ms
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "harness/foundation/core/result.h"
@@ -19,8 +18,5 @@ Result<std::vector<ParamValue>> threshold_levels(const Threshold& threshold);
 
 // The same value, rounded to three digits.
 Result<ParamValue> round_level(ParamValue::Kind kind, double value);
-
-// A value as parse_param() reads it: 126ms, 1.25MiB, 2.5Mbit, 7%.
-std::string level_text(ParamValue::Kind kind, double value);
 
 }  // namespace ernstfall

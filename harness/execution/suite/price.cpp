@@ -6,7 +6,6 @@
 
 #include "harness/execution/faults/fault.h"
 #include "harness/execution/suite/fault_reach.h"
-#include "harness/execution/suite/shortest_run.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
 
@@ -23,6 +22,12 @@ double line_bits_per_s(const Cluster& cluster, const EarlierRuns& earlier) {
   const double measured = earlier.resync_bits_per_s;
   if (stated <= 0 || measured <= 0) return std::max(stated, measured);
   return std::min(stated, kLineOverMeasured * measured);
+}
+
+// How often a step is taken at least: only the nodes know how many daemons they have.
+int times_taken(const FaultStep& step) {
+  if (step.sweep) return step.tries;
+  return step.is_series() ? static_cast<int>(split(step.on, ',').size()) : step.repeat;
 }
 
 // A soak may draw any of its picks; each is priced once.
@@ -148,6 +153,24 @@ class Pricing {
 };
 
 }  // namespace
+
+Nanos shortest_run(const Scenario& scenario) {
+  Nanos faults = scenario.soak ? scenario.soak->lasts : Nanos{};
+  for (const FaultStep& step : scenario.faults) {
+    const Nanos begin = step.at.value_or(faults);
+    const FaultType* type = find_fault(step.fault);
+    // A level is held, even by a fault that can also end by itself.
+    const bool ends_alone =
+        !scenario.threshold && type != nullptr && type->traits.has(FaultTrait::ends_by_itself);
+    const Nanos hold = ends_alone || step.end_when_recovered ? Nanos{} : step.hold;
+    const Nanos pause = step.is_series() ? scenario.stable : step.pause;
+    const int times = times_taken(step);
+    faults = std::max(faults,
+                      begin + (step.sweep ? step.sweep->min : hold) * times + pause * (times - 1));
+  }
+  const Nanos reaction = scenario.attended ? scenario.attended->reaction : Nanos{};
+  return scenario.baseline + std::max(faults, reaction) + scenario.stable;
+}
 
 Nanos longest_hold(const FaultStep& step, const Scenario& scenario, const Cluster& cluster) {
   Nanos hold = step.hold;

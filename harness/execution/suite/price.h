@@ -57,6 +57,8 @@ struct Price {
 // `scenario` is fitted to the cluster.
 Price price_of(const Scenario& scenario, const Cluster& cluster,
                const std::vector<CrashCost>& crash_costs, const EarlierRuns& earlier);
+// Baseline, faults, operator and stability, without settling.
+Nanos shortest_run(const Scenario& scenario);
 // With the time for the scenario's runbook and its users' load.
 Nanos longest_hold(const FaultStep& step, const Scenario& scenario, const Cluster& cluster);
 bool fills_service_volume(const FaultStep& step, const Cluster& cluster);

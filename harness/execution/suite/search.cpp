@@ -77,18 +77,6 @@ bool ThresholdSearch::usable(std::size_t level) const {
   return counts_[level].unclear < kTriesOfUnclear;
 }
 
-ThresholdSearch::Bounds ThresholdSearch::bounds() const {
-  Bounds bounds;
-  for (std::size_t i = 0; i < counts_.size() && counts_[i].broke == 0; ++i) {
-    // Beside a level that went both ways, a few good runs may have been luck.
-    const bool is_doubtful = i + 1 < counts_.size() && counts_[i + 1].mixed();
-    if (counts_[i].held > 0 && !is_doubtful) bounds.held = i;
-  }
-  for (std::size_t i = counts_.size(); i-- > 0 && counts_[i].held == 0;)
-    if (counts_[i].broke > 0) bounds.failed = i;
-  return bounds;
-}
-
 // The harmful end says nothing new while the harmless one breaks.
 std::optional<std::size_t> ThresholdSearch::end_to_try() const {
   const std::size_t last = counts_.size() - 1;
@@ -110,7 +98,7 @@ std::optional<std::size_t> ThresholdSearch::between(std::size_t low, std::size_t
   return best;
 }
 
-std::optional<std::size_t> ThresholdSearch::to_bisect(const Bounds& bounds) const {
+std::optional<std::size_t> ThresholdSearch::to_bisect(const SearchResult& bounds) const {
   const std::size_t last = counts_.size() - 1;
   std::optional<std::size_t> best;
   std::size_t widest = 1;
@@ -134,7 +122,7 @@ std::optional<std::size_t> ThresholdSearch::to_bisect(const Bounds& bounds) cons
   return best;
 }
 
-std::optional<std::size_t> ThresholdSearch::to_confirm(const Bounds& bounds) const {
+std::optional<std::size_t> ThresholdSearch::to_confirm(const SearchResult& bounds) const {
   std::optional<std::size_t> best;
   const auto consider = [&](std::size_t level) {
     if (counts_[level].counted() >= repeat_ || !usable(level)) return;
@@ -143,7 +131,7 @@ std::optional<std::size_t> ThresholdSearch::to_confirm(const Bounds& bounds) con
   if (bounds.held) consider(*bounds.held);
   if (bounds.failed) consider(*bounds.failed);
   if (best) return best;
-  for (const SearchResult::Inversion& inversion : result().inversions) {
+  for (const SearchResult::Inversion& inversion : bounds.inversions) {
     consider(inversion.broke);
     consider(inversion.held);
   }
@@ -159,7 +147,7 @@ std::size_t ThresholdSearch::tried_in(std::size_t first, std::size_t last) const
 
 // Beyond each bound a few levels are tried, and the nearest of them twice: what breaks or holds at
 // random is not likely to agree with itself so often.
-std::optional<std::size_t> ThresholdSearch::to_check(const Bounds& bounds) const {
+std::optional<std::size_t> ThresholdSearch::to_check(const SearchResult& bounds) const {
   const std::size_t last = counts_.size() - 1;
   const bool one_sided = !bounds.held || !bounds.failed;
   const std::size_t wanted = one_sided ? kLevelsAlone : kLevelsBeyond;
@@ -189,7 +177,7 @@ std::optional<std::size_t> ThresholdSearch::to_check(const Bounds& bounds) const
 std::optional<std::size_t> ThresholdSearch::next() const {
   if (trials_ >= most_trials_) return std::nullopt;
   if (const auto level = end_to_try()) return level;
-  const Bounds found = bounds();
+  const SearchResult found = result();
   if (const auto level = to_bisect(found)) return level;
   if (const auto level = to_confirm(found)) return level;
   return to_check(found);
@@ -197,9 +185,13 @@ std::optional<std::size_t> ThresholdSearch::next() const {
 
 SearchResult ThresholdSearch::result() const {
   SearchResult result;
-  const Bounds found = bounds();
-  result.held = found.held;
-  result.failed = found.failed;
+  for (std::size_t i = 0; i < counts_.size() && counts_[i].broke == 0; ++i) {
+    // Beside a level that went both ways, a few good runs may have been luck.
+    const bool is_doubtful = i + 1 < counts_.size() && counts_[i + 1].mixed();
+    if (counts_[i].held > 0 && !is_doubtful) result.held = i;
+  }
+  for (std::size_t i = counts_.size(); i-- > 0 && counts_[i].held == 0;)
+    if (counts_[i].broke > 0) result.failed = i;
   const std::size_t last = counts_.size() - 1;
   std::optional<std::size_t> broke;  // the worst so far that did nothing else
   for (std::size_t level = 0; level <= last; ++level) {
@@ -211,23 +203,23 @@ SearchResult ThresholdSearch::result() const {
     else if (count.broke > 0)
       broke = level;
   }
-  if (found.failed && *found.failed < last)
-    result.checked_above = tried_in(*found.failed + 1, last);
-  if (found.held && *found.held > 0) result.checked_below = tried_in(0, *found.held - 1);
+  if (result.failed && *result.failed < last)
+    result.checked_above = tried_in(*result.failed + 1, last);
+  if (result.held && *result.held > 0) result.checked_below = tried_in(0, *result.held - 1);
   const auto enough = [this](std::optional<std::size_t> level) {
     return !level || counts_[*level].counted() >= repeat_;
   };
   if (!result.mixed.empty() || !result.inversions.empty())
     result.end = SearchEnd::noisy;
-  else if (found.held && found.failed && *found.failed == *found.held + 1)
+  else if (result.held && result.failed && *result.failed == *result.held + 1)
     result.end = SearchEnd::found;
-  else if (found.held == last)
+  else if (result.held == last)
     result.end = SearchEnd::never_broke;
-  else if (found.failed == std::size_t{0})
+  else if (result.failed == std::size_t{0})
     result.end = SearchEnd::always_broke;
   else
     result.end = SearchEnd::incomplete;
-  result.repeated = enough(found.held) && enough(found.failed);
+  result.repeated = enough(result.held) && enough(result.failed);
   result.confirmed =
       result.repeated && result.end != SearchEnd::noisy && result.end != SearchEnd::incomplete;
   return result;

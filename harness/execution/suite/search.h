@@ -81,18 +81,13 @@ class ThresholdSearch {
   const std::vector<LevelCount>& counts() const { return counts_; }
 
  private:
-  struct Bounds {
-    std::optional<std::size_t> held;
-    std::optional<std::size_t> failed;
-  };
-  Bounds bounds() const;
   bool usable(std::size_t level) const;
   bool tried(std::size_t level) const { return counts_[level].counted() > 0; }
   std::optional<std::size_t> end_to_try() const;
   std::optional<std::size_t> between(std::size_t low, std::size_t high) const;
-  std::optional<std::size_t> to_bisect(const Bounds& bounds) const;
-  std::optional<std::size_t> to_confirm(const Bounds& bounds) const;
-  std::optional<std::size_t> to_check(const Bounds& bounds) const;
+  std::optional<std::size_t> to_bisect(const SearchResult& bounds) const;
+  std::optional<std::size_t> to_confirm(const SearchResult& bounds) const;
+  std::optional<std::size_t> to_check(const SearchResult& bounds) const;
   std::size_t tried_in(std::size_t first, std::size_t last) const;
 
   std::vector<LevelCount> counts_;

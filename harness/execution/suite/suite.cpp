@@ -4,15 +4,15 @@
 #include <algorithm>
 
 #include "harness/execution/suite/levels.h"
-#include "harness/execution/suite/shortest_run.h"
 #include "harness/foundation/core/lists.h"
-#include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr int kUselessInARow = 3;
 
 bool useless(const SuiteRun& run, SuiteKind kind) {
   // In a threshold search an unclear level is still a result, unless the run could not begin.
@@ -36,38 +36,21 @@ Text last_why(const SuiteState& state) {
   return Msg::rec_no_reason;
 }
 
-Result<SuiteStep> next_repeat(const Scenario& scenario, const SuiteState& state,
-                              const std::function<Text()>& clear) {
+SuiteStep next_repeat(const Scenario& scenario, const SuiteState& state,
+                      const std::function<Text()>& clear) {
   const int counted = counted_runs(state);
-  SuiteStep step;
-  if (counted >= scenario.repeat.at_most) {
-    step.end = Msg::rec_suite_complete;
-    return step;
-  }
-  if (scenario.repeat.early_end() && counted >= scenario.repeat.at_least && clear) {
-    step.end = clear();
-    if (!step.end.empty()) return step;
-  }
-  step.scenario = scenario_once(scenario);
-  return step;
+  if (counted >= scenario.repeat.at_most) return {.end = Msg::rec_suite_complete};
+  if (scenario.repeat.early_end() && counted >= scenario.repeat.at_least && clear)
+    if (const Text answer = clear(); !answer.empty()) return {.end = answer};
+  return {scenario_once(scenario)};
 }
 
 Result<SuiteStep> next_trial(const Scenario& scenario, const SuiteState& state) {
   ERNSTFALL_TRY(const std::vector<ParamValue> levels, threshold_levels(*scenario.threshold));
   ERNSTFALL_TRY(const ThresholdSearch search, search_of(state, *scenario.threshold, levels));
   const auto level = search.next();
-  SuiteStep step;
-  if (!level) {
-    step.end = Msg::rec_suite_complete;
-    return step;
-  }
-  step.level = levels[*level].text;
-  step.scenario = scenario_at(scenario, levels[*level]);
-  return step;
-}
-
-bool is_logged(const SuiteState& state, const std::string& folder) {
-  return contains(state.runs, &SuiteRun::folder, folder);
+  if (!level) return SuiteStep{.end = Msg::rec_suite_complete};
+  return SuiteStep{scenario_at(scenario, levels[*level]), levels[*level].text};
 }
 
 // The folder of the run that a crash cut off: the one that no line names.
@@ -77,7 +60,7 @@ std::string unlogged_run(const fs::path& suite, const SuiteState& state) {
     std::error_code ignored;
     const std::string name = entry.path().filename().string();
     if (!entry.is_symlink(ignored) && fs::is_regular_file(entry.path() / "meta.json", ignored) &&
-        !is_logged(state, name))
+        !contains(state.runs, &SuiteRun::folder, name))
       return name;
   }
   return {};
@@ -131,31 +114,15 @@ Result<SuiteStep> next_step(const Scenario& scenario, const SuiteState& state,
         std::nullopt, "",
         Text(state.kind == SuiteKind::repeat ? Msg::rec_none_count : Msg::rec_none_began,
              {plain_number(kUselessInARow), inner(last_why(state))})};
-  return scenario.threshold ? next_trial(scenario, state) : next_repeat(scenario, state, clear);
-}
-
-Result<std::string> suite_cost(const Scenario& scenario) {
-  const Nanos each = shortest_run(scenario);
-  if (!scenario.threshold)
-    return fmt::format("{}{} runs that count, each of {} or more",
-                       scenario.repeat.early_end() ? fmt::format("{} to ", scenario.repeat.at_least)
-                                                   : std::string(),
-                       scenario.repeat.at_most, format_duration(each));
-  const Threshold& threshold = *scenario.threshold;
-  ERNSTFALL_TRY(const std::vector<ParamValue> levels, threshold_levels(threshold));
-  const ThresholdSearch search(levels.size(), threshold.repeat);
-  return fmt::format("`{}` from {} to {} in {} levels: at most {} runs, each of {} or more",
-                     threshold.vary, levels.front().text, levels.back().text, levels.size(),
-                     search.most_trials(), format_duration(each + threshold.settle));
+  if (scenario.threshold) return next_trial(scenario, state);
+  return next_repeat(scenario, state, clear);
 }
 
 Result<SuiteState> run_suite(const fs::path& folder, const Scenario& scenario,
                              const SuiteHooks& hooks, const std::stop_token& stop) {
   ERNSTFALL_TRY(SuiteState state, read_suite(folder));
   ERNSTFALL_TRY(SuiteLog log, SuiteLog::open(folder));
-  const auto say = [&hooks](const std::string& text) {
-    if (hooks.say) hooks.say(text);
-  };
+  const auto& say = hooks.say;
   if (!state.runs.empty()) {
     ERNSTFALL_CHECK(log.resumed());
     ERNSTFALL_CHECK(log_lost_runs(folder, log, state));

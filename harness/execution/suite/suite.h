@@ -24,13 +24,11 @@
 
 namespace ernstfall {
 
-inline constexpr int kUselessInARow = 3;
-
 // The next run. Without a scenario the suite is over, and `end` says why.
 struct SuiteStep {
-  std::optional<Scenario> scenario;
-  std::string level;  // of a threshold
-  Text end;
+  std::optional<Scenario> scenario = {};
+  std::string level = {};  // of a threshold
+  Text end = {};
 };
 
 struct SuiteHooks {
@@ -39,7 +37,7 @@ struct SuiteHooks {
   std::function<Result<SuiteRun>(const Scenario& scenario, const SuiteStep& step)> run;
   // Optional. Says why more repeats are not needed; empty while they are.
   std::function<Text()> clear = {};
-  std::function<void(const std::string&)> say = {};
+  std::function<void(const std::string&)> say = [](const std::string&) {};
   // Optional. Updates the reports.
   std::function<void()> after_run = {};
   // Optional. Says why no run may begin now; the suite then ends, and can be resumed.
@@ -58,8 +56,6 @@ Result<ThresholdSearch> search_of(const SuiteState& state, const Threshold& thre
                                   const std::vector<ParamValue>& levels);
 Result<SuiteStep> next_step(const Scenario& scenario, const SuiteState& state,
                             const std::function<Text()>& clear);
-// "at most 15 runs, each of 1 min 20.0 s or more": said before the first one.
-Result<std::string> suite_cost(const Scenario& scenario);
 
 // Continues from the log until the suite is complete, stopped or dirty. A run that a crash cut off
 // is first logged as lost. Fails if the log cannot be written or hooks.run fails.

@@ -30,6 +30,21 @@ std::string WholePrice::words(bool on_twin) const {
                      format_roughly(outage), format_bytes(bytes));
 }
 
+Result<std::string> suite_cost(const Scenario& scenario) {
+  const Nanos each = shortest_run(scenario);
+  if (!scenario.threshold)
+    return fmt::format("{}{} runs that count, each of {} or more",
+                       scenario.repeat.early_end() ? fmt::format("{} to ", scenario.repeat.at_least)
+                                                   : std::string(),
+                       scenario.repeat.at_most, format_duration(each));
+  const Threshold& threshold = *scenario.threshold;
+  ERNSTFALL_TRY(const std::vector<ParamValue> levels, threshold_levels(threshold));
+  const ThresholdSearch search(levels.size(), threshold.repeat);
+  return fmt::format("`{}` from {} to {} in {} levels: at most {} runs, each of {} or more",
+                     threshold.vary, levels.front().text, levels.back().text, levels.size(),
+                     search.most_trials(), format_duration(each + threshold.settle));
+}
+
 Result<WholePrice> whole_price(const Scenario& scenario, const Price& each) {
   auto runs = static_cast<std::size_t>(scenario.repeat.at_most);
   const Nanos outage = std::max(each.faults_last, each.earlier.outage.value_or(Nanos()));

@@ -14,6 +14,8 @@ struct WholePrice {
   WholePrice& operator+=(const WholePrice& more);
   std::string words(bool on_twin = false) const;  // a twin has no users to cut off
 };
+// "at most 15 runs, each of 1 min 20.0 s or more": said before the first one.
+Result<std::string> suite_cost(const Scenario& scenario);
 // `each` is the price of one run.
 Result<WholePrice> whole_price(const Scenario& scenario, const Price& each);
 

@@ -77,9 +77,10 @@ TEST(SimulatedRun, FailsBackAfterAFailoverOnlyIfTheRunbookSaysSo) {
 }
 
 // Its steps change the model as their names say.
-class SimulatedMachines : public TwinMachines {
+class SimulatedTwin : public PlanTwin {
  public:
-  SimulatedMachines(Model& model, std::vector<std::string>& told) : model_(model), told_(told) {}
+  SimulatedTwin(const PlanSubject& subject, Model& model, std::vector<std::string>& told)
+      : PlanTwin(subject, subject.cluster, subject.variables, "twin"), model_(model), told_(told) {}
 
   Status reset() override {
     told_.emplace_back("reset");
@@ -131,8 +132,7 @@ class Planning : public Simulation {
     const PlanSubject subject{cluster, load_remedies(request_.remedies).value(),
                               variables_of(cluster, {}).value()};
     PlanReport report = list_steps(request_, subject).value();
-    PlanTwin twin(subject, std::make_unique<SimulatedMachines>(model, told), cluster,
-                  subject.variables, "twin");
+    SimulatedTwin twin(subject, model, told);
     as_harness([&] {
       const Status measured = measure_steps(request_, subject, report, twin);
       EXPECT_TRUE(measured) << to_string(measured.error());

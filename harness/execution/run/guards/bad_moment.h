@@ -1,8 +1,9 @@
-// bad_moment: work on a healthy cluster that a fault must not interrupt. The checks only read, and
-// return Errc::postponed with the reason.
+// bad_moment: work on a healthy cluster, or a recent start, that a fault must not interrupt. The
+// checks only read, and return Errc::postponed with the reason.
 #pragma once
 
 #include "harness/execution/run/preflight.h"
+#include "harness/execution/run/progress.h"
 
 namespace ernstfall {
 
@@ -16,5 +17,14 @@ Status check_no_package_manager(const NodeSet& nodes, const PlannedStep& planned
 // one ingress into a second fault. Asks only before a step that takes an ingress or its paths.
 Status check_address_may_move(const NodeSet& nodes, const PlannedStep& planned,
                               const std::stop_token& stop);
+
+// A cut can leave an OpenCloud that has only just started unable to finish any upload.
+// Waits until all that the step would crash has been up for `guards.settle_before_cut`. True: it
+// had to wait. Errc::postponed if something keeps starting.
+Result<bool> let_targets_settle(const NodeSet& nodes, const PlannedStep& planned,
+                                Progress& progress, const std::stop_token& stop);
+
+// Writes what the start has left in memory. Only before the baseline: it would hide a later loss.
+Status flush_targets(const NodeSet& nodes, const PlannedStep& planned, const std::stop_token& stop);
 
 }  // namespace ernstfall

@@ -1,7 +1,6 @@
-// found_state: uses the lists of the user's path, and asks for them only where there is none.
-#include "harness/execution/run/guards/found_state.h"
-
+// found_state: a run ends with whatever the owner had suspended, scaled or cordoned left so.
 #include "harness/execution/path/read_path.h"
+#include "harness/execution/run/guards/guards.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/kubernetes/api_lists.h"
 #include "harness/input/kubernetes/as_found.h"

@@ -32,6 +32,18 @@ bool endangers_copies(const PlannedStep& step);
 // Checks a step that is about to begin against the current state.
 Status check_last_copy(const PlannedStep& step, const ClusterState& state, const Cluster& cluster);
 
+// runbook_reach.cpp. Refuses a runbook that could not work once the fault is in effect.
+// Also moves the failover's `kubectl` to a control node that the faults leave alone.
+Status fit_runbook_to_faults(const NodeSet& nodes, const Scenario& scenario, PreflightResult& plan,
+                             const std::stop_token& stop);
+// found_state.cpp. Reads what the plan's steps would raise into `plan.found`, and fits the steps to it.
+// It comes before the fault, because later nobody can tell the owner's pause from the runbook's own.
+// Errc::refused if a step resumes something of which that cannot be read.
+Status fit_steps_to_found(const NodeSet& nodes, PreflightResult& plan, const std::stop_token& stop);
+// stray_pods.cpp. Both give Errc::refused, with what to change.
+Status check_failback(const UserPath& path, const Cluster& cluster, const Runbook& runbook);
+Status check_no_empty_start(const PlannedStep& planned, const UserPath& path);
+
 // Why a run in progress must end its fault; empty: it may go on.
 Text stop_condition(const StopConditions& conditions, const LiveBoard& board, TimeNs now);
 

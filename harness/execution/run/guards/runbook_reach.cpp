@@ -1,7 +1,6 @@
 // runbook_reach: holds each step against the nodes that will be gone, and against DRBD's roles.
-#include "harness/execution/run/guards/runbook_reach.h"
-
 #include "harness/execution/path/forecast.h"
+#include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/recovery/runbook_steps.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/step.h"

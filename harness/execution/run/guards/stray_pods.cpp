@@ -1,7 +1,6 @@
-// stray_pods: by the path as it was read before the run.
-#include "harness/execution/run/guards/stray_pods.h"
-
+// stray_pods: refuses what would leave a pod on a node without its volume, by the path before the run.
 #include "harness/execution/path/runbook_effects.h"
+#include "harness/execution/run/guards/guards.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {

@@ -1,8 +1,7 @@
 // step_script_test: the order in which step.sh calls the nodes, whichever call fails.
-#include "harness/analysis/remedy/step_script.h"
-
 #include <gmock/gmock.h>
 
+#include "harness/analysis/remedy/steps.h"
 #include "tests/mocks/fake_root.h"
 #include "tests/unit/analysis/remedy/remedy_testing.h"
 

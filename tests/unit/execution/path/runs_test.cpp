@@ -1,5 +1,5 @@
 // runs_test: what a run refuses because of the path, and what it says while users wait.
-#include "harness/execution/run/guards/stray_pods.h"
+#include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/watchers/waiting.h"
 #include "harness/foundation/history/kinds.h"
 #include "tests/unit/execution/path/stock_cluster.h"

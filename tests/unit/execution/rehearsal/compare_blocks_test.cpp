@@ -1,9 +1,8 @@
 // compare_blocks_test: two disks in memory, compared over several nights.
-#include "harness/execution/rehearsal/compare_blocks.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "harness/execution/rehearsal/replicas.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/json.h"

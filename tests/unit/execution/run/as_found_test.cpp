@@ -1,7 +1,7 @@
 // as_found_test: a runbook's steps leave paused what the owner had paused.
 #include <gmock/gmock.h>
 
-#include "harness/execution/run/guards/found_state.h"
+#include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/recovery/runbook_steps.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/pods_runbook.h"

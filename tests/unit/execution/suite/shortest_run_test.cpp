@@ -1,7 +1,7 @@
 // shortest_run_test: what a scenario says about its own length is added up as the run will do it.
-#include "harness/execution/suite/shortest_run.h"
-
 #include <gtest/gtest.h>
+
+#include "harness/execution/suite/price.h"
 
 namespace ernstfall {
 namespace {

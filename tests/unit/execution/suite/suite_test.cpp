@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "harness/execution/suite/levels.h"
+#include "harness/execution/suite/whole_price.h"
 #include "harness/foundation/lang/messages.h"
 #include "tests/mocks/shipped_catalogue.h"
 #include "tests/mocks/temp_folder.h"
