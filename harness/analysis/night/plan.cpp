@@ -6,7 +6,6 @@
 #include <cmath>
 
 #include "harness/analysis/table/select.h"
-#include "harness/execution/suite/shortest_run.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
