@@ -111,7 +111,10 @@ class SimPower final : public Power {
   SimPower(std::string name, std::shared_ptr<SimNode> node)
       : name_(std::move(name)), node_(std::move(node)) {}
 
-  Status on(Deadline, const std::stop_token& stop) override {
+  Status set(bool want_on, Deadline, const std::stop_token& stop) override {
+    return want_on ? switch_on(stop) : switch_off(stop);
+  }
+  Status switch_on(const std::stop_token& stop) {
     ERNSTFALL_CHECK(node_->ask({"POWER ON", "", false}, stop));
     const std::lock_guard lock(node_->mutex);
     node_->log.emplace_back("POWER ON");
@@ -122,7 +125,7 @@ class SimPower final : public Power {
     return {};
   }
   // Obeys at any time: whoever orders has to look at the stop first.
-  Status off(Deadline, const std::stop_token& stop) override {
+  Status switch_off(const std::stop_token& stop) {
     ERNSTFALL_CHECK(node_->ask({"POWER OFF", "", false}, stop));
     const std::lock_guard lock(node_->mutex);
     node_->log.emplace_back("POWER OFF");

@@ -68,9 +68,9 @@ struct FaultType {
   // For the few most requested faults: a plain description for `ernstfall scenario new`.
   std::string_view in_plain_words = {};
   std::vector<ParamSpec> params = {};
-  std::string_view precondition;  // in words, for the reference page
+  std::string_view precondition = {};  // in words, for the reference page
   std::string_view confirmed_by;
-  std::string_view undone_by;
+  std::string_view undone_by = {};
   // Pure. Errc::refused when the target does not allow it.
   Planner plan;
   Strain strain = Strain::none;

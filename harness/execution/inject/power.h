@@ -22,13 +22,16 @@ class Power {
   virtual ~Power() = default;
   // Both return only after the power control itself reports the new state; both are idempotent, and
   // send nothing once `stop` was requested. Off is a power cut, never a shutdown.
-  virtual Status on(Deadline deadline, const std::stop_token& stop) = 0;
-  virtual Status off(Deadline deadline, const std::stop_token& stop) = 0;
+  Status on(Deadline deadline, const std::stop_token& stop) { return set(true, deadline, stop); }
+  Status off(Deadline deadline, const std::stop_token& stop) { return set(false, deadline, stop); }
   virtual Result<bool> is_on(Deadline deadline, const std::stop_token& stop) = 0;
   // An order to switch off has got no clear answer, so it may still be carried out.
   virtual bool has_unanswered_order() const { return false; }
   // Identifies the control, without secrets.
   virtual std::string describe() const = 0;
+
+ private:
+  virtual Status set(bool want_on, Deadline deadline, const std::stop_token& stop) = 0;
 };
 
 // Errc::unsupported for a node without power control. Does not connect and reads no secret.

@@ -1,8 +1,10 @@
 // power_amt: switches power through Intel AMT: WS-Management over HTTP with digest authentication.
+#include <array>
 #include <atomic>
 #include <pugixml.hpp>
 
 #include "harness/execution/inject/power_http.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
@@ -40,30 +42,12 @@ class AmtSwitch final : public PowerSwitch {
   Result<PowerState> state(Deadline deadline, const std::stop_token& stop) override {
     ERNSTFALL_TRY(const int state, ask("http://schemas.xmlsoap.org/ws/2004/09/transfer/Get",
                                        kAmtStateClass, "", "", "PowerState", deadline, stop));
-    switch (state) {
-      case kAmtOn:
-      case 3:  // asleep: the memory still has power
-      case 4:
-        return PowerState::on;
-      case 6:
-      case 7:  // hibernating
-      case kAmtOff:
-      case 12:
-      case 13:
-        return PowerState::off;
-      case 1:  // "other"
-      case 5:  // cycles, resets and interrupts
-      case 9:
-      case 10:
-      case 11:
-      case 14:
-      case 15:
-      case 16:
-      case 17:
-        return PowerState::changing;
-      default:
-        return fail(Errc::protocol, "PowerState is {}; expected 2 (on) or 8 (off)", state);
-    }
+    // Asleep (3, 4), the memory still has power; hibernating (7), it has none.
+    if (contains(std::array{kAmtOn, 3, 4}, state)) return PowerState::on;
+    if (contains(std::array{6, 7, kAmtOff, 12, 13}, state)) return PowerState::off;
+    // CIM's remaining states are "other", cycles, resets and interrupts.
+    if (state >= 1 && state <= 17) return PowerState::changing;
+    return fail(Errc::protocol, "PowerState is {}; expected 2 (on) or 8 (off)", state);
   }
 
   Status order(bool on, Deadline deadline, const std::stop_token& stop) override {

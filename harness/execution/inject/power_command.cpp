@@ -12,13 +12,6 @@ class CommandPower final : public Power {
  public:
   explicit CommandPower(const Node& node) : node_(node.name), config_(node.power) {}
 
-  Status on(Deadline deadline, const std::stop_token& stop) override {
-    return set(config_.on, true, deadline, stop);
-  }
-  Status off(Deadline deadline, const std::stop_token& stop) override {
-    return set(config_.off, false, deadline, stop);
-  }
-
   Result<bool> is_on(Deadline deadline, const std::stop_token& stop) override {
     ERNSTFALL_TRY(const std::string out, run(config_.status, deadline, stop));
     const std::string word = split(trim(out), ' ').front();
@@ -41,9 +34,7 @@ class CommandPower final : public Power {
       return fail_at(Errc::refused, node_,
                      "the run folder has lost its private-cluster.yaml, and "
                      "with it the arguments of the power command");
-    ProcessSpec spec;
-    spec.argv = argv;
-    const auto out = run_process_ok(spec, deadline, stop);
+    const auto out = run_process_ok({.argv = argv}, deadline, stop);
     if (out) return *out;
     const MaskedCommand shown = masked(argv);
     return fail_at(out.error().code,
@@ -53,8 +44,8 @@ class CommandPower final : public Power {
 
   // Commands return before the machine follows (web APIs do): the state is read back until it
   // holds.
-  Status set(const Argv& argv, bool want_on, Deadline deadline, const std::stop_token& stop) {
-    ERNSTFALL_CHECK(run(argv, deadline, stop));
+  Status set(bool want_on, Deadline deadline, const std::stop_token& stop) override {
+    ERNSTFALL_CHECK(run(want_on ? config_.on : config_.off, deadline, stop));
     while (true) {
       const auto now_on = is_on(deadline, stop);
       if (now_on && *now_on == want_on) return {};

@@ -28,13 +28,6 @@ class ConfirmedPower final : public Power {
         switch_(std::move(power_switch)),
         one_try_(std::chrono::duration_cast<Nanos>(kOneTry * time_scale)) {}
 
-  Status on(Deadline deadline, const std::stop_token& stop) override {
-    return set(true, deadline, stop);
-  }
-  Status off(Deadline deadline, const std::stop_token& stop) override {
-    return set(false, deadline, stop);
-  }
-
   Result<bool> is_on(Deadline deadline, const std::stop_token& stop) override {
     std::optional<Error> verdict;
     for (Nanos pause = kFirstPause; !verdict || !deadline.expired();
@@ -69,7 +62,7 @@ class ConfirmedPower final : public Power {
     return fail_at(Errc::cancelled, where(), "stopped while waiting for the power state");
   }
 
-  Status set(bool want_on, Deadline deadline, const std::stop_token& stop) {
+  Status set(bool want_on, Deadline deadline, const std::stop_token& stop) override {
     const PowerState wanted = want_on ? PowerState::on : PowerState::off;
     bool ordered = false;
     std::optional<Error> verdict;  // when there is no more time

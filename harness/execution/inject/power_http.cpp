@@ -6,10 +6,12 @@
 #include <openssl/x509.h>
 
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 #include <vector>
 
 #include "harness/foundation/core/files.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/http/url.h"
 
 namespace ernstfall {
@@ -44,15 +46,7 @@ Result<std::string> key_of_certificate(const std::string& file) {
 // The redirect target, if it is on the same host: no other host gets the credentials. Otherwise
 // empty. Many controllers require a trailing slash.
 std::string moved_to(const std::string& url, const HttpResponse& response) {
-  switch (response.status) {
-    case 301:
-    case 302:
-    case 307:
-    case 308:
-      break;
-    default:
-      return {};
-  }
+  if (!contains(std::array{301, 302, 307, 308}, response.status)) return {};
   const std::string there = same_service(url, response.header("location"));
   return there == url ? std::string() : there;
 }
@@ -83,18 +77,13 @@ Status PowerHttp::sign(HttpRequest& request, HttpRequest::Auth auth) {
 
 Result<HttpResponse> PowerHttp::send(HttpRequest request, Deadline deadline,
                                      const std::stop_token& stop) {
-  HttpEngine* engine = nullptr;
-  {
-    const std::lock_guard lock(mutex_);
-    if (!engine_) {
-      ERNSTFALL_TRY(engine_, HttpEngine::start(RunClock()));
-    }
-    engine = engine_.get();
+  if (const std::lock_guard lock(mutex_); !engine_) {
+    ERNSTFALL_TRY(engine_, HttpEngine::start(RunClock()));
   }
   HttpResponse response;
   for (int redirects = 0; redirects <= kMaxRedirects; ++redirects) {
     request.timeout = std::max<Nanos>(deadline.remaining(), Millis(1));
-    ERNSTFALL_TRY(response, engine->perform(request, stop));
+    ERNSTFALL_TRY(response, engine_->perform(request, stop));
     const std::string there = response.completed() ? moved_to(request.url, response) : "";
     if (there.empty()) break;
     request.url = there;

@@ -12,11 +12,8 @@ class LabNodePower final : public Power {
  public:
   LabNodePower(std::string lab, std::string node) : lab_(std::move(lab)), node_(std::move(node)) {}
 
-  Status on(Deadline deadline, const std::stop_token& stop) override {
-    return lab_power(lab_, node_, LabPower::on, deadline, stop);
-  }
-  Status off(Deadline deadline, const std::stop_token& stop) override {
-    return lab_power(lab_, node_, LabPower::off, deadline, stop);
+  Status set(bool want_on, Deadline deadline, const std::stop_token& stop) override {
+    return lab_power(lab_, node_, want_on ? LabPower::on : LabPower::off, deadline, stop);
   }
   Result<bool> is_on(Deadline, const std::stop_token&) override {
     return lab_power_status(lab_, node_);

@@ -43,10 +43,8 @@ class RedfishSwitch final : public PowerSwitch {
     if (!is_path(target))
       return fail(Errc::protocol, "the target of ComputerSystem.Reset is no path: \"{}\"",
                   http_.quote(target));
-    ERNSTFALL_TRY(HttpRequest request, http_.request("POST", target));
-    request.headers.push_back("Content-Type: application/json");
-    request.body = Json{{"ResetType", type}}.dump();
-    ERNSTFALL_TRY(const HttpResponse response, ask(std::move(request), deadline, stop));
+    ERNSTFALL_TRY(const HttpResponse response,
+                  ask(target, deadline, stop, Json{{"ResetType", type}}.dump()));
     if (response.status >= 200 && response.status < 300) return {};
     return http_.refused(response, explanation(response));
   }
@@ -56,7 +54,12 @@ class RedfishSwitch final : public PowerSwitch {
   }
 
  private:
-  Result<HttpResponse> ask(HttpRequest request, Deadline deadline, const std::stop_token& stop) {
+  // POST if there is a body, else GET.
+  Result<HttpResponse> ask(const std::string& path, Deadline deadline, const std::stop_token& stop,
+                           const std::string& body = {}) {
+    ERNSTFALL_TRY(HttpRequest request, http_.request(body.empty() ? "GET" : "POST", path));
+    request.body = body;
+    if (!body.empty()) request.headers.push_back("Content-Type: application/json");
     request.headers.push_back("Accept: application/json");
     request.headers.push_back("OData-Version: 4.0");
     ERNSTFALL_CHECK(http_.sign(request, HttpRequest::Auth::basic));
@@ -65,9 +68,8 @@ class RedfishSwitch final : public PowerSwitch {
 
   Result<Json> read_system(Deadline deadline, const std::stop_token& stop) {
     const std::string& id = http_.config().system;
-    ERNSTFALL_TRY(HttpRequest request,
-                  http_.request("GET", std::string(kRedfishSystems) + "/" + id));
-    ERNSTFALL_TRY(const HttpResponse response, ask(std::move(request), deadline, stop));
+    ERNSTFALL_TRY(const HttpResponse response,
+                  ask(std::string(kRedfishSystems) + "/" + id, deadline, stop));
     if (response.status == 200) return http_.json_of(response);
     if (response.status == 404) {
       ERNSTFALL_TRY(const std::string others, systems(deadline, stop));
@@ -78,8 +80,7 @@ class RedfishSwitch final : public PowerSwitch {
 
   // "; there is 1, 2": which ids would be right.
   Result<std::string> systems(Deadline deadline, const std::stop_token& stop) {
-    ERNSTFALL_TRY(HttpRequest request, http_.request("GET", kRedfishSystems));
-    ERNSTFALL_TRY(const HttpResponse response, ask(std::move(request), deadline, stop));
+    ERNSTFALL_TRY(const HttpResponse response, ask(kRedfishSystems, deadline, stop));
     const Json document = Json::parse(response.body, nullptr, false);
     if (response.status != 200 || !document.is_object() || !document.contains("Members"))
       return std::string("; nor is there a list of systems: is the url right?");
@@ -100,8 +101,7 @@ class RedfishSwitch final : public PowerSwitch {
     if (beside != reset.end() && beside->is_array()) return *beside;
     const std::string info = json_text_at(reset, {"@Redfish.ActionInfo"});
     if (!is_path(info)) return Json();
-    ERNSTFALL_TRY(HttpRequest request, http_.request("GET", info));
-    ERNSTFALL_TRY(const HttpResponse response, ask(std::move(request), deadline, stop));
+    ERNSTFALL_TRY(const HttpResponse response, ask(info, deadline, stop));
     const Json document = Json::parse(response.body, nullptr, false);
     if (response.status == 200 && document.is_object() && document.contains("Parameters"))
       for (const Json& parameter : document["Parameters"])

@@ -21,19 +21,9 @@ constexpr double kMaxKumaPingMs = 86'400'000;  // Uptime Kuma refuses the whole 
 
 // From calm to alarm, 1 to 4.
 int urgency_of(NotifyEvent event) {
-  switch (event) {
-    case NotifyEvent::start:
-    case NotifyEvent::run:
-    case NotifyEvent::good:
-      return 1;
-    case NotifyEvent::changed:
-      return 2;
-    case NotifyEvent::bad:
-      return 3;
-    case NotifyEvent::dirty:
-      break;
-  }
-  return 4;
+  if (event == NotifyEvent::dirty) return 4;
+  if (event == NotifyEvent::bad) return 3;
+  return event == NotifyEvent::changed ? 2 : 1;
 }
 
 std::string without_slash(std::string url) {

@@ -15,10 +15,7 @@ Result<FaultPlan> plan_api_unreachable(const FaultRequest& fault) {
     return fail(Errc::usage, "k8s.api-unreachable: from: name the nodes that have the API server");
   scope.ports = fmt::format("{:.0f}", port.number);
   scope.words += ", ports " + scope.ports;
-  net::Filter filter;
-  filter.reject = fault.param("mode").text == "reject";
-  filter.answers = true;
-  return net::plan_filter(fault, scope, filter);
+  return net::plan_filter(fault, scope, {.answers = true});
 }
 
 // k8s.cordon: no new pods are scheduled on a node; existing ones stay.

@@ -14,12 +14,12 @@ FaultPlan plan_filter(const FaultRequest& fault, const Scope& scope, const Filte
                ? std::string("0")
                : fmt::format("{:.3f}", std::chrono::duration<double>(duration).count());
   };
+  const std::string mode = fault.params.contains("mode") ? fault.param("mode").text : "drop";
   Argv args = scope.args();
-  args.insert(args.end(), {filter.reject ? "reject" : "drop", std::to_string(filter.longer_than),
-                           filter.loopback ? "yes" : "no", in_seconds(filter.down),
-                           in_seconds(filter.up), filter.answers ? "yes" : "no"});
-  std::string intended =
-      fmt::format("{} packets {}", filter.reject ? "reject" : "drop", scope.words);
+  args.insert(args.end(),
+              {mode, std::to_string(filter.longer_than), filter.loopback ? "yes" : "no",
+               in_seconds(filter.down), in_seconds(filter.up), filter.answers ? "yes" : "no"});
+  std::string intended = fmt::format("{} packets {}", mode, scope.words);
   if (filter.above_bits_per_s > 0) {
     args.push_back(fmt::format("{:.0f}", filter.above_bits_per_s / 8));
     intended += ", above " + fault.param("rate").text;

@@ -7,11 +7,10 @@
 namespace ernstfall::faults::net {
 
 struct Filter {
-  bool reject = false;    // answer with a reset or an ICMP error instead of silence
   int longer_than = 0;    // only packets longer than this, in bytes with IP header; 0: all
   bool loopback = false;  // also packets of the node to itself (a local DNS resolver)
-  Nanos down{};  // flapping: dropped for `down`, then let through for `up`; 0: all the time
-  Nanos up{};
+  Nanos down = {};  // flapping: dropped for `down`, then let through for `up`; 0: all the time
+  Nanos up = {};
   bool answers = false;         // refused unless all queried hosts answer on the ports first
   double above_bits_per_s = 0;  // only what exceeds this rate; 0: all
 };
@@ -34,6 +33,7 @@ inline constexpr ParamSpec kMode{"mode",
                                  "drop (silence) or reject (the sender gets an error)",
                                  one_of("drop reject")};
 
+// A fault with kMode may answer with a reset or an ICMP error instead of silence.
 FaultPlan plan_filter(const FaultRequest& fault, const Scope& scope, const Filter& filter);
 
 }  // namespace ernstfall::faults::net

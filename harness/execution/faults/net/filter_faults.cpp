@@ -16,31 +16,23 @@ Result<FaultPlan> plan_black_hole(const FaultRequest& fault) {
 // net.dns-failure: no name can be resolved: port 53 is silent, even for local resolvers.
 Result<FaultPlan> plan_dns_failure(const FaultRequest& fault) {
   ERNSTFALL_TRY(Scope scope, scope_of(fault));
-  Filter filter;
-  filter.reject = fault.param("mode").text == "reject";
-  filter.loopback = true;
   scope.ports = "53";
   scope.words = "of DNS on " + fault.node.name;
-  return plan_filter(fault, scope, filter);
+  return plan_filter(fault, scope, {.loopback = true});
 }
 
 // net.drop: the node's line is down for a moment. The node times it, so a short one is exact.
 Result<FaultPlan> plan_drop(const FaultRequest& fault) {
   ERNSTFALL_TRY(const Scope scope, scope_of(fault));
-  Filter filter;
-  filter.down = std::max<Nanos>(fault.step.hold, std::chrono::seconds(1));
-  return plan_filter(fault, scope, filter);
+  return plan_filter(fault, scope,
+                     {.down = std::max<Nanos>(fault.step.hold, std::chrono::seconds(1))});
 }
 
 // net.flap: the link to others is down, up, down, up.
 Result<FaultPlan> plan_flap(const FaultRequest& fault) {
   constexpr Nanos kShortest = std::chrono::milliseconds(500);
   ERNSTFALL_TRY(const Scope scope, scope_of(fault));
-  const ParamValue& down = fault.param("down");
-  const ParamValue& up = fault.param("up");
-  Filter filter;
-  filter.down = down.duration();
-  filter.up = up.duration();
+  const Filter filter{.down = fault.param("down").duration(), .up = fault.param("up").duration()};
   // Adding and removing the rules takes time too.
   if (filter.down < kShortest || filter.up < kShortest)
     return fail(Errc::usage, "net.flap: down and up are at least {}", format_duration(kShortest));
@@ -59,7 +51,7 @@ Result<FaultPlan> plan_one_way(const FaultRequest& fault) {
 // net.partition: no packet passes between a node and others, even on established connections.
 Result<FaultPlan> plan_partition(const FaultRequest& fault) {
   ERNSTFALL_TRY(const Scope scope, scope_of(fault));
-  return plan_filter(fault, scope, {.reject = fault.param("mode").text == "reject"});
+  return plan_filter(fault, scope, {});
 }
 
 // net.port-block: no packet from or to some ports passes; everything else does.
@@ -67,7 +59,7 @@ Result<FaultPlan> plan_port_block(const FaultRequest& fault) {
   ERNSTFALL_TRY(const Scope scope, scope_of(fault));
   if (scope.ports == "any")
     return fail(Errc::usage, "net.port-block: name the ports; for all there is net.partition");
-  return plan_filter(fault, scope, {.reject = fault.param("mode").text == "reject"});
+  return plan_filter(fault, scope, {});
 }
 
 }  // namespace

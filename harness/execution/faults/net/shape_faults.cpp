@@ -25,15 +25,16 @@ Result<FaultPlan> plan_burst_loss(const FaultRequest& fault) {
                      .effects = {{.measure = kLost, .packets = packets_to_show(share)}}});
 }
 
-// net.corrupt: some packets arrive with a bit flipped.
-Result<FaultPlan> plan_corrupt(const FaultRequest& fault) {
-  // Above this, too few replies return to observe incoming packets.
-  constexpr double kMostPercent = 90;
-  constexpr double kLeastPercent = 1;  // less would be undetectable
-  ERNSTFALL_TRY(const double share, share_of(fault, kMostPercent, kLeastPercent));
-  return plan_shape(fault, {.queue = fmt::format("{} corrupt {:g}%", kNetem, share),
-                            .words = fmt::format("flip a bit in {:g}% of the", share),
-                            .effects = {{.measure = kDamaged, .packets = packets_to_show(share)}}});
+// netem does `option` to a share of the packets, each independently of the others.
+Planner to_a_share(const char* option, const char* verb, Measure measure, double most_percent = 100,
+                   double least_percent = 0) {
+  return [=](const FaultRequest& fault) -> Result<FaultPlan> {
+    ERNSTFALL_TRY(const double share, share_of(fault, most_percent, least_percent));
+    return plan_shape(fault,
+                      {.queue = fmt::format("{} {} {:g}%", kNetem, option, share),
+                       .words = fmt::format("{} {:g}% of the", verb, share),
+                       .effects = {{.measure = measure, .packets = packets_to_show(share)}}});
+  };
 }
 
 // net.delay: packets arrive later, in the given directions.
@@ -44,14 +45,6 @@ Result<FaultPlan> plan_delay(const FaultRequest& fault) {
   return plan_shape(fault, {.queue = fmt::format("{} {}", kNetem, late.queue),
                             .words = late.words,
                             .effects = {late.effect}});
-}
-
-// net.duplicate: some packets arrive twice.
-Result<FaultPlan> plan_duplicate(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const double share, share_of(fault));
-  return plan_shape(fault, {.queue = fmt::format("{} duplicate {:g}%", kNetem, share),
-                            .words = fmt::format("duplicate {:g}% of the", share),
-                            .effects = {{.measure = kDoubled, .packets = packets_to_show(share)}}});
 }
 
 // net.link: a bad link: delay, loss and limited bandwidth at once.
@@ -105,14 +98,6 @@ Result<FaultPlan> plan_link(const FaultRequest& fault) {
   return plan_shape(fault, shape);
 }
 
-// net.loss: some packets vanish, each independently of the others.
-Result<FaultPlan> plan_loss(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const double share, share_of(fault));
-  return plan_shape(fault, {.queue = fmt::format("{} loss random {:g}%", kNetem, share),
-                            .words = fmt::format("lose {:g}% of the", share),
-                            .effects = {{.measure = kLost, .packets = packets_to_show(share)}}});
-}
-
 // net.reorder: some packets overtake others.
 Result<FaultPlan> plan_reorder(const FaultRequest& fault) {
   constexpr double kMostPercent = 99;
@@ -153,109 +138,87 @@ Result<FaultPlan> plan_throttle(const FaultRequest& fault) {
 
 std::vector<FaultType> shape_faults() {
   using namespace net;
-  return {
+  std::vector<FaultType> all{
       {.name = "net.burst-loss",
        .summary = "lose packets between a node and others in bursts",
-       .params = {kFrom,
-                  kPorts,
-                  kDirection,
-                  kShare,
+       .params = {kShare,
                   {"burst", Kind::integer, "10", false,
                    "how many packets in a row are lost, on average", between("1", "10000")}},
-       .precondition = kShapeNeeds,
        .confirmed_by = "the queue has counted lost packets",
-       .undone_by = kShapeUndoneBy,
        .plan = plan_burst_loss,
        .strain = Strain::loses_packets},
 
       {.name = "net.corrupt",
        .summary = "flip a bit in some of the packets between a node and others",
-       .params = {kFrom, kPorts, kDirection, kShare},
+       .params = {kShare},
        .precondition = kCaptureNeeds,
        .confirmed_by = "test packets leave the queue altered",
-       .undone_by = kShapeUndoneBy,
-       .plan = plan_corrupt,
+       // Above 90%, too few replies return to observe incoming packets; below 1%, nothing is seen.
+       .plan = to_a_share("corrupt", "flip a bit in", kDamaged, 90, 1),
        .strain = Strain::loses_packets},
 
       {.name = "net.delay",
        .summary = "delay packets between a node and others",
-       .params = {kFrom,
-                  kPorts,
-                  kDirection,
-                  {"delay", Kind::duration, "100ms", false,
+       .params = {{"delay", Kind::duration, "100ms", false,
                    "added to each packet, in each direction"},
                   {"jitter", Kind::duration, "0ms", false,
                    "largest random variation; reorders packets"}},
-       .precondition = kShapeNeeds,
        .confirmed_by = "round trips take longer by at least 80% of what was asked",
-       .undone_by = kShapeUndoneBy,
        .plan = plan_delay},
 
       {.name = "net.duplicate",
        .summary = "duplicate some packets between a node and others",
-       .params = {kFrom, kPorts, kDirection, kShare},
-       .precondition = kShapeNeeds,
+       .params = {kShare},
        .confirmed_by = "more packets leave the queue than entered it",
-       .undone_by = kShapeUndoneBy,
-       .plan = plan_duplicate},
+       .plan = to_a_share("duplicate", "duplicate", kDoubled)},
 
       {.name = "net.link",
        .summary = "degrade a link with delay, loss and a rate limit at once",
        .in_plain_words = "a link is bad",
-       .params = {kFrom,
-                  kPorts,
-                  kDirection,
-                  {"delay", Kind::duration, "", false, "added to each packet, in each direction"},
+       .params = {{"delay", Kind::duration, "", false, "added to each packet, in each direction"},
                   {"jitter", Kind::duration, "", false,
                    "largest random variation; also the default delay"},
                   {"loss", Kind::percent, "", false,
                    "share of packets, chosen at random; at most 50%"},
                   {"rate", Kind::bitrate, "", false,
                    "bits per second, per direction; give at least one of these four"}},
-       .precondition = kShapeNeeds,
        .confirmed_by = "each part that was asked for: round trips take longer by at least 80% of "
                        "the delay, the queue has counted lost packets, a burst was held back",
-       .undone_by = kShapeUndoneBy,
        .plan = plan_link,
        .strain = Strain::loses_packets,
        .only_by_name = true},
 
       {.name = "net.loss",
        .summary = "lose some of the packets between a node and others",
-       .params = {kFrom, kPorts, kDirection, kShare},
-       .precondition = kShapeNeeds,
+       .params = {kShare},
        .confirmed_by = "the queue has counted lost packets",
-       .undone_by = kShapeUndoneBy,
-       .plan = plan_loss,
+       .plan = to_a_share("loss random", "lose", kLost),
        .strain = Strain::loses_packets},
 
       {.name = "net.reorder",
        .summary = "reorder some packets between a node and others",
-       .params = {kFrom,
-                  kPorts,
-                  kDirection,
-                  kShare,
+       .params = {kShare,
                   {"delay", Kind::duration, "50ms", false, "how long overtaken packets are held",
                    // Longer than sending a burst takes; the confirmation has to wait for it.
                    between("5ms", "2s")}},
        .precondition = kCaptureNeeds,
        .confirmed_by = "test packets leave the queue out of order",
-       .undone_by = kShapeUndoneBy,
        .plan = plan_reorder},
 
       {.name = kBandwidthShortage.name,
        .summary = "limit the rate of packets between a node and others",
-       .params = {kFrom,
-                  kPorts,
-                  kDirection,
-                  {"rate", Kind::bitrate, "1Mbit", false, "bits per second, per direction"},
+       .params = {{"rate", Kind::bitrate, "1Mbit", false, "bits per second, per direction"},
                   {"queue", Kind::duration, "200ms", false, "how long a packet waits at most"}},
-       .precondition = kShapeNeeds,
        .confirmed_by = "a burst of packets was held back by the queue",
-       .undone_by = kShapeUndoneBy,
        .plan = plan_throttle,
        .works_in_docker = true},
   };
+  for (FaultType& type : all) {
+    type.params.insert(type.params.begin(), {kFrom, kPorts, kDirection});
+    if (type.precondition.empty()) type.precondition = kShapeNeeds;
+    type.undone_by = kShapeUndoneBy;
+  }
+  return all;
 }
 
 }  // namespace ernstfall::faults

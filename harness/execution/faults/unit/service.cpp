@@ -59,10 +59,4 @@ FaultPlan plan_unit(const FaultRequest& fault, const std::string& unit, const No
   return plan;
 }
 
-Result<FaultPlan> plan_stop(const FaultRequest& fault) {
-  ERNSTFALL_TRY(const std::string unit, unit_of(fault));
-  return plan_unit(fault, unit, {embedded::unit_stop_sh, false, kOrderlyStopMax}, {},
-                   "stop " + unit + " on " + fault.node.name, unit + " is stopped");
-}
-
 }  // namespace ernstfall::faults::unit

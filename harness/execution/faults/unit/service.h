@@ -21,7 +21,4 @@ Result<std::string> unit_of(const FaultRequest& fault);
 FaultPlan plan_unit(const FaultRequest& fault, const std::string& unit, const NodeProgram& program,
                     Argv args, std::string intended, std::string effect);
 
-// unit.stop, for faults that wrap it with their own name and unit.
-Result<FaultPlan> plan_stop(const FaultRequest& fault);
-
 }  // namespace ernstfall::faults::unit

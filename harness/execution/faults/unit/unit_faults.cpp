@@ -17,10 +17,10 @@ Result<FaultPlan> plan_crash_loop(const FaultRequest& fault) {
 }
 
 // As script_on(), with the arguments of plan_unit().
-Planner on_unit(std::string_view program, const char* intended, const char* effect) {
+Planner on_unit(const NodeProgram& program, const char* intended, const char* effect) {
   return [=](const FaultRequest& fault) -> Result<FaultPlan> {
     ERNSTFALL_TRY(const std::string unit, unit_of(fault));
-    FaultPlan plan = plan_unit(fault, unit, {program}, {},
+    FaultPlan plan = plan_unit(fault, unit, program, {},
                                fmt::format(fmt::runtime(intended), unit, fault.node.name),
                                fmt::format(fmt::runtime(effect), unit));
     plan.ends_by_itself = fault.type.traits.has(FaultTrait::ends_by_itself);
@@ -33,6 +33,8 @@ Planner on_unit(std::string_view program, const char* intended, const char* effe
 
 std::vector<FaultType> unit_faults() {
   using namespace unit;
+  const Planner plan_stop = on_unit({embedded::unit_stop_sh, false, kOrderlyStopMax},
+                                    "stop {0} on {1}", "{0} is stopped");
   return {
       // observer.node-exporter: a monitoring service stops: does anyone notice, and does the verdict
       // say so?
@@ -74,7 +76,7 @@ std::vector<FaultType> unit_faults() {
        .confirmed_by = "each process that was there before, by PID and start time, is gone",
        .undone_by = "systemd's Restart= may bring it back; otherwise it is started, unless "
                     "Pacemaker has stopped it there",
-       .plan = on_unit(embedded::unit_kill_sh, "kill every process of {0} on {1}",
+       .plan = on_unit({embedded::unit_kill_sh}, "kill every process of {0} on {1}",
                        "the processes of {0} are dead"),
        .traits = {FaultTrait::process_dies, FaultTrait::unit_killed, FaultTrait::ends_by_itself}},
 
@@ -86,7 +88,7 @@ std::vector<FaultType> unit_faults() {
        .confirmed_by = "the kernel says frozen, and the service uses no CPU for a second",
        .undone_by =
            "thawed, and started if something ended it meanwhile; proven by the kernel's state",
-       .plan = on_unit(embedded::unit_pause_sh, "freeze {0} on {1}", "{0} stands still"),
+       .plan = on_unit({embedded::unit_pause_sh}, "freeze {0} on {1}", "{0} stands still"),
        .traits = {FaultTrait::process_hangs}},
 
       {.name = "unit.restart",
@@ -96,7 +98,7 @@ std::vector<FaultType> unit_faults() {
        .confirmed_by = "systemd shows it stopping, starting, or with a new invocation id",
        .undone_by = "it starts by itself; any unit that stopped with it and stayed off is started; "
                     "proven by systemd's state",
-       .plan = on_unit(embedded::unit_restart_sh, "restart {0} on {1}", "{0} is restarted"),
+       .plan = on_unit({embedded::unit_restart_sh}, "restart {0} on {1}", "{0} is restarted"),
        .only_by_name = true,
        .traits = {FaultTrait::unit_restarted, FaultTrait::ends_by_itself, FaultTrait::passes}},
 
