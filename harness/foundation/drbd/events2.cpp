@@ -9,17 +9,12 @@
 namespace ernstfall {
 namespace {
 
-constexpr std::array<std::string_view, 6> kActions{"exists",  "create", "change",
+constexpr std::array<std::string_view, 7> kActions{"rename",  "exists", "create",  "change",
                                                    "destroy", "call",   "response"};
 
 // The first word of `text`, which is then removed from it.
 std::string_view take_word(std::string_view& text) {
-  const std::size_t begin = text.find_first_not_of(' ');
-  if (begin == std::string_view::npos) {
-    text = {};
-    return {};
-  }
-  text.remove_prefix(begin);
+  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
   const std::string_view word = text.substr(0, text.find(' '));
   text.remove_prefix(word.size());
   return word;
@@ -27,10 +22,6 @@ std::string_view take_word(std::string_view& text) {
 
 bool is_timestamp(std::string_view word) {
   return word.size() >= 19 && word[0] >= '0' && word[0] <= '9' && word[4] == '-' && word[10] == 'T';
-}
-
-bool is_known_action(std::string_view word) {
-  return word == "rename" || contains(kActions, word);
 }
 
 bool is_digits(std::string_view word) {
@@ -69,7 +60,7 @@ Result<DrbdEvent> parse_events2_line(std::string_view line) {
     event.fields.emplace_back("count", count);
     return event;
   }
-  if (!is_known_action(event.action)) return not_an_event(line, "unknown action");
+  if (!contains(kActions, event.action)) return not_an_event(line, "unknown action");
   if (event.object.empty()) return not_an_event(line, "no object");
   if (event.object == "-" && event.action != "exists")
     return not_an_event(line, "only a dump ends with -");

@@ -25,17 +25,6 @@ std::string address_in(const std::string& text) {
   return {};
 }
 
-bool is_host(const std::string& section) {
-  return section.starts_with("on ") || section.starts_with("floating ") ||
-         section.starts_with("stacked-on-top-of ");
-}
-
-bool has_address(std::string_view key) {
-  for (const char* known : {"address", "host", "outside", "_this_host", "_remote_host"})
-    if (key == known) return true;
-  return false;
-}
-
 }  // namespace
 
 bool DrbdHost::is(const std::string& name, const std::vector<std::string>& addresses) const {
@@ -67,7 +56,7 @@ std::vector<DrbdMembers> drbd_members(const DrbdOptions& config) {
       disk.clear();
     }
     const std::string section = option.blocks.size() > 1 ? option.blocks[1] : "";
-    if (!is_host(section)) {
+    if (!starts_with_any(section, {"on ", "floating ", "stacked-on-top-of "})) {
       if (option.key == "disk" && disk.empty()) disk = option.value;
       continue;
     }
@@ -86,6 +75,7 @@ std::vector<DrbdMembers> drbd_members(const DrbdOptions& config) {
 }
 
 std::vector<std::string> drbd_addresses(const DrbdOptions& options) {
+  constexpr std::array kKeysWithAddress{"address", "host", "outside", "_this_host", "_remote_host"};
   std::vector<std::string> all;
   const auto add = [&all](const std::string& text) {
     const std::string address = address_in(text);
@@ -94,7 +84,7 @@ std::vector<std::string> drbd_addresses(const DrbdOptions& options) {
   for (const DrbdOption& option : options.all) {
     for (const std::string& block : option.blocks)
       if (block.starts_with("floating ") || block.starts_with("host ")) add(block);
-    if (has_address(option.key)) add(option.value);
+    if (contains(kKeysWithAddress, option.key)) add(option.value);
   }
   return all;
 }

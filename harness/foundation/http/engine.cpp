@@ -6,9 +6,9 @@
 #include <signal.h>
 #include <sys/prctl.h>
 
+#include <map>
 #include <memory>
 #include <optional>
-#include <unordered_map>
 #include <utility>
 
 #include "harness/foundation/core/threads.h"
@@ -20,23 +20,13 @@ namespace {
 // Only a safeguard: submit() and libcurl's own timeouts wake the poll.
 constexpr int kPollMs = 1000;
 
-struct MultiDeleter {
-  void operator()(CURLM* multi) const { curl_multi_cleanup(multi); }
-};
-
 class MultiEngine final : public HttpEngine {
  public:
-  MultiEngine(const RunClock& clock, CURLM* multi) : clock_(clock), multi_(multi) {}
-  MultiEngine(const MultiEngine&) = delete;
-  MultiEngine& operator=(const MultiEngine&) = delete;
-
+  MultiEngine(const RunClock& clock, CURLM* multi)
+      : clock_(clock), multi_(multi, curl_multi_cleanup) {}
   ~MultiEngine() override {
-    {
-      const std::lock_guard lock(mutex_);
-      orders_.end = true;
-    }
-    (void)curl_multi_wakeup(multi_.get());
-    if (thread_.joinable()) thread_.join();
+    order([this] { orders_.end = true; });
+    thread_.stop();
   }
 
   Status start_thread() {
@@ -67,51 +57,42 @@ class MultiEngine final : public HttpEngine {
     if (slot->arrived.wait(lock, stop, [&] { return slot->response.has_value(); }))
       return std::move(*slot->response);
     lock.unlock();
-    abandon(*id);
+    order([&] { orders_.abandon.push_back(*id); });
     return fail(Errc::cancelled, "stopped while waiting for an answer");
   }
 
   void cancel_all() override {
-    {
-      const std::lock_guard lock(mutex_);
-      orders_.cancel_running = true;
-      for (auto& exchange : orders_.begin) orders_.doomed.push_back(std::move(exchange));
-      orders_.begin.clear();
-    }
-    (void)curl_multi_wakeup(multi_.get());
+    order([this] { orders_.cancel_up_to = last_id_; });
   }
 
  private:
   using Exchange = std::unique_ptr<HttpExchange>;
   // What others want done, in the order in which run() does it.
   struct Orders {
-    bool cancel_running = false;
-    std::vector<Exchange> doomed;  // accepted, not begun, and to be cancelled
+    std::uint64_t cancel_up_to = 0;  // the last id, whether it has begun or not
     std::vector<Exchange> begin;
     std::vector<std::uint64_t> abandon;
     bool end = false;
   };
 
-  std::optional<std::uint64_t> submit_with_id(HttpRequest request, Done done) {
-    std::uint64_t id = 0;
+  void order(const std::function<void()>& change_orders) {
     {
       const std::lock_guard lock(mutex_);
-      if (orders_.end || in_flight_ >= kMaxInFlight) return std::nullopt;
+      change_orders();
+    }
+    (void)curl_multi_wakeup(multi_.get());
+  }
+
+  std::optional<std::uint64_t> submit_with_id(HttpRequest request, Done done) {
+    std::optional<std::uint64_t> id;
+    order([&] {
+      if (orders_.end || in_flight_ >= kMaxInFlight) return;
       ++in_flight_;
       id = ++last_id_;
       orders_.begin.push_back(
-          std::make_unique<HttpExchange>(id, std::move(request), std::move(done)));
-    }
-    (void)curl_multi_wakeup(multi_.get());
+          std::make_unique<HttpExchange>(last_id_, std::move(request), std::move(done)));
+    });
     return id;
-  }
-
-  void abandon(std::uint64_t id) {
-    {
-      const std::lock_guard lock(mutex_);
-      orders_.abandon.push_back(id);
-    }
-    (void)curl_multi_wakeup(multi_.get());
   }
 
   // --- the engine's thread
@@ -126,14 +107,16 @@ class MultiEngine final : public HttpEngine {
     (void)pthread_sigmask(SIG_BLOCK, &broken_pipe, nullptr);
     while (true) {
       Orders orders = take_orders();
-      if (orders.cancel_running || orders.end) cancel_running();
-      for (Exchange& exchange : orders.doomed) cancel(std::move(exchange));
-      if (orders.end) {
-        for (Exchange& exchange : orders.begin) cancel(std::move(exchange));
-        return;
-      }
-      for (Exchange& exchange : orders.begin) begin(std::move(exchange));
-      for (const std::uint64_t id : orders.abandon) cancel_running(id);
+      while (!running_.empty() && running_.begin()->first <= orders.cancel_up_to)
+        cancel(withdraw(running_.begin()->first));
+      for (Exchange& exchange : orders.begin)
+        if (exchange->id() <= orders.cancel_up_to)
+          cancel(std::move(exchange));
+        else
+          begin(std::move(exchange));
+      if (orders.end) return;
+      for (const std::uint64_t id : orders.abandon)
+        if (running_.contains(id)) cancel(withdraw(id));
       int running = 0;
       (void)curl_multi_perform(multi_.get(), &running);
       collect();
@@ -146,6 +129,7 @@ class MultiEngine final : public HttpEngine {
     const std::lock_guard lock(mutex_);
     Orders taken = std::exchange(orders_, {});
     orders_.end = taken.end;  // for submit(), for ever
+    if (taken.end) taken.cancel_up_to = last_id_;
     return taken;
   }
 
@@ -178,17 +162,10 @@ class MultiEngine final : public HttpEngine {
 
   Exchange withdraw(std::uint64_t id) {
     auto node = running_.extract(id);
-    if (node.empty()) return nullptr;
     (void)curl_multi_remove_handle(multi_.get(), node.mapped()->handle());
     return std::move(node.mapped());
   }
 
-  void cancel_running() {
-    while (!running_.empty()) cancel_running(running_.begin()->first);
-  }
-  void cancel_running(std::uint64_t id) {
-    if (Exchange exchange = withdraw(id)) cancel(std::move(exchange));
-  }
   void cancel(Exchange exchange) {
     exchange->cancel(clock_.now());
     settle();
@@ -201,8 +178,8 @@ class MultiEngine final : public HttpEngine {
   }
 
   const RunClock clock_;
-  const std::unique_ptr<CURLM, MultiDeleter> multi_;
-  std::unordered_map<std::uint64_t, Exchange> running_;  // of the engine's thread
+  const std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> multi_;
+  std::map<std::uint64_t, Exchange> running_;  // of the engine's thread
 
   Mutex mutex_;
   Orders orders_;

@@ -44,13 +44,7 @@ class HttpExchange {
   bool add_header(const std::string& header);
   std::string error_text(CURLcode code) const;
 
-  struct EasyDeleter {
-    void operator()(CURL* easy) const { curl_easy_cleanup(easy); }
-  };
-  struct ListDeleter {
-    void operator()(curl_slist* list) const { curl_slist_free_all(list); }
-  };
-  using List = std::unique_ptr<curl_slist, ListDeleter>;
+  using List = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
 
   const std::uint64_t id_;
   const HttpRequest request_;
@@ -64,11 +58,11 @@ class HttpExchange {
   int socket_errno_ = 0;
   int os_errno_ = 0;
   CURLcode setup_ = CURLE_OK;
-  List headers_;
-  List connect_to_;
+  List headers_{nullptr, curl_slist_free_all};
+  List connect_to_{nullptr, curl_slist_free_all};
   char error_buffer_[CURL_ERROR_SIZE] = {};
   // Last, so that it is gone first: it points at everything above.
-  std::unique_ptr<CURL, EasyDeleter> easy_;
+  std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> easy_{nullptr, curl_easy_cleanup};
 };
 
 }  // namespace ernstfall

@@ -22,11 +22,9 @@ class PipedProcess final : public LocalProcess {
   PipedProcess(const ProcessSpec& spec, std::unique_ptr<Child> child)
       : name_(spec.argv.front()),
         max_output_bytes_(spec.max_output_bytes),
-        fed_(!spec.stdin_text.empty()),
         err_(spec.max_output_bytes),
         child_(std::move(child)),
-        helper_([this, text = spec.stdin_text](const std::stop_token& stop) { help(stop, text); }) {
-  }
+        helper_([this](const std::stop_token& stop) { read_errors(stop); }) {}
 
   int pid() const override { return child_->pid(); }
 
@@ -56,7 +54,6 @@ class PipedProcess final : public LocalProcess {
   }
 
   Status write(std::string_view text) override {
-    if (fed_) return fail_at(Errc::internal, name_, "its input is stdin_text and nothing else");
     const std::lock_guard lock(write_mutex_);
     Fd& in = child_->pipes().in;
     const Deadline deadline = Deadline::after(kWriteTimeout);
@@ -71,7 +68,7 @@ class PipedProcess final : public LocalProcess {
 
   void close_input() override {
     const std::lock_guard lock(write_mutex_);
-    if (!fed_) child_->pipes().in.reset();
+    child_->pipes().in.reset();
   }
 
   Result<ProcessResult> wait(Deadline deadline, const std::stop_token& stop) override {
@@ -98,32 +95,17 @@ class PipedProcess final : public LocalProcess {
   }
 
  private:
-  // Feeds stdin_text and then closes stdin; keeps stderr flowing, or the child would block on it.
-  void help(const std::stop_token& stop, const std::string& text) {
+  // Keeps stderr flowing, or the child would block on it.
+  void read_errors(const std::stop_token& stop) {
     const StopFd stop_fd(stop);
-    std::string_view input = text;
-    bool feeding = fed_;
-    while (!stop.stop_requested()) {
-      int err_fd = -1;
-      {
-        const std::lock_guard lock(err_mutex_);
-        err_fd = child_->pipes().err.get();
-      }
-      if (!feeding && err_fd < 0) return;
-      std::array<pollfd, 3> entries{{{stop_fd.get(), POLLIN, 0},
-                                     {feeding ? child_->pipes().in.get() : -1, POLLOUT, 0},
-                                     {err_fd, POLLIN, 0}}};
+    Fd& pipe = child_->pipes().err;
+    std::unique_lock lock(err_mutex_);
+    while (!stop.stop_requested() && pipe.valid()) {
+      std::array<pollfd, 2> entries{{{stop_fd.get(), POLLIN, 0}, {pipe.get(), POLLIN, 0}}};
+      lock.unlock();
       if (::poll(entries.data(), entries.size(), -1) < 0 && errno != EINTR) return;
-      if (entries[1].revents != 0) {
-        if (!write_available(child_->pipes().in, input) || input.empty()) {
-          child_->pipes().in.reset();
-          feeding = false;
-        }
-      }
-      if (entries[2].revents != 0) {
-        const std::lock_guard lock(err_mutex_);
-        read_available(child_->pipes().err, err_);
-      }
+      lock.lock();
+      if (entries[1].revents != 0) read_available(pipe, err_);
     }
   }
 
@@ -167,7 +149,6 @@ class PipedProcess final : public LocalProcess {
   const std::size_t max_output_bytes_;
   std::string buffer_;  // only next_line() and wait(), from one thread
   std::size_t consumed_ = 0;
-  const bool fed_;          // then only the helper touches pipes().in, else only write()
   std::mutex write_mutex_;  // one write() at a time
   std::mutex err_mutex_;    // err_ and pipes().err
   CappedText err_;
@@ -178,6 +159,7 @@ class PipedProcess final : public LocalProcess {
 }  // namespace
 
 Result<std::unique_ptr<LocalProcess>> LocalProcess::start(const ProcessSpec& spec) {
+  if (!spec.stdin_text.empty()) return fail(Errc::internal, "its input comes from write()");
   ERNSTFALL_TRY(auto child, Child::start(spec));
   return std::make_unique<PipedProcess>(spec, std::move(child));
 }

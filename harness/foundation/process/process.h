@@ -68,7 +68,8 @@ Result<std::string> run_process_ok(const ProcessSpec& spec, Deadline deadline,
 // stderr never does (its first max_output_bytes are kept).
 class LocalProcess {
  public:
-  static Result<std::unique_ptr<LocalProcess>> start(const ProcessSpec& spec);
+  static Result<std::unique_ptr<LocalProcess>> start(
+      const ProcessSpec& spec);  // without stdin_text
   virtual ~LocalProcess() = default;
 
   virtual int pid() const = 0;
@@ -76,10 +77,8 @@ class LocalProcess {
   // process running. Lines longer than 1 MiB are an error.
   virtual Result<std::optional<std::string>> next_line(Deadline deadline,
                                                        const std::stop_token& stop) = 0;
-  // To its stdin, which stays open; waits while the pipe is full, 10 s at most. Not with
-  // stdin_text: then stdin is that text and its end.
+  // To its stdin, which stays open; waits while the pipe is full, 10 s at most.
   virtual Status write(std::string_view text) = 0;
-  // The end of its stdin. Not with stdin_text.
   virtual void close_input() = 0;
   // Waits for the exit; `out` is what next_line() did not take, within max_output_bytes.
   virtual Result<ProcessResult> wait(Deadline deadline, const std::stop_token& stop) = 0;

@@ -25,19 +25,14 @@ Result<StatLine> read_stat(int pid) {
   ERNSTFALL_TRY(const std::string text, read_file(path, 1U << 16U));
   // Field 2 is the program's name in parentheses and may itself hold spaces and parentheses.
   const std::size_t name_end = text.rfind(')');
-  if (name_end == std::string::npos || name_end + 2 >= text.size())
-    return fail_at(Errc::protocol, path, "not in the known form");
-  const std::vector<std::string> fields = split(trim(text.substr(name_end + 2)), ' ');
-  if (fields.size() <= kStartField - kStateField || fields[0].empty())
-    return fail_at(Errc::protocol, path, "not in the known form");
+  const Argv fields = words_of(name_end == std::string::npos ? "" : text.substr(name_end + 1));
   StatLine line;
+  if (fields.size() <= kStartField - kStateField ||
+      !parse_number(fields[kGroupField - kStateField], line.group) ||
+      !parse_number(fields[kThreadsField - kStateField], line.threads) ||
+      !parse_number(fields[kStartField - kStateField], line.start_ticks))
+    return fail_at(Errc::protocol, path, "not in the known form");
   line.state = fields[0][0];
-  for (const auto& [field, value] :
-       {std::pair{kGroupField, &line.group}, std::pair{kThreadsField, &line.threads},
-        std::pair{kStartField, &line.start_ticks}}) {
-    if (!parse_number(fields[field - kStateField], *value))
-      return fail_at(Errc::protocol, path, "not in the known form");
-  }
   return line;
 }
 

@@ -23,12 +23,11 @@
 #include <mutex>
 #include <thread>
 
+#include "harness/foundation/core/installed.h"
 #include "harness/foundation/process/child.h"
 
 #ifdef __SANITIZE_ADDRESS__
 #include <boost/process/v2/posix/vfork_launcher.hpp>
-
-#include "harness/foundation/core/installed.h"
 #endif
 
 namespace ernstfall {

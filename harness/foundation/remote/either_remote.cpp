@@ -1,6 +1,7 @@
 // either_remote: Remote by libssh2, which is fast, until it refuses a node: then OpenSSH decides.
 //
 // Both are asked before anything has run: only a login fails with these errors.
+#include <atomic>
 #include <mutex>
 
 #include "harness/foundation/remote/transports.h"
@@ -25,10 +26,7 @@ class EitherRemote final : public Remote {
     return by_either([&](Remote& remote) { return remote.stream(command, deadline, stop); });
   }
 
-  std::string describe() const override {
-    const std::lock_guard lock(mutex_);
-    return takes_openssh_ ? openssh_->describe() : libssh2_->describe();
-  }
+  std::string describe() const override { return chosen_.load()->describe(); }
 
   SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
     return libssh2_->knock(deadline, stop);
@@ -42,36 +40,24 @@ class EitherRemote final : public Remote {
 
   template <typename F>
   auto by_either(F run) -> decltype(run(std::declval<Remote&>())) {
-    Remote* openssh = nullptr;
-    {
-      const std::lock_guard lock(mutex_);
-      if (takes_openssh_) openssh = openssh_.get();
+    Remote* const chosen = chosen_;
+    auto result = run(*chosen);
+    if (result || chosen != libssh2_.get() || !refused(result.error())) return result;
+    if (const std::lock_guard lock(mutex_); !openssh_) {
+      ERNSTFALL_TRY(openssh_, make_openssh_remote(node_name_, settings_));
     }
-    if (openssh != nullptr) return run(*openssh);
-    auto result = run(*libssh2_);
-    if (result || !refused(result.error())) return result;
-    {
-      const std::lock_guard lock(mutex_);
-      if (!openssh_) {
-        ERNSTFALL_TRY(openssh_, make_openssh_remote(node_name_, settings_));
-      }
-      openssh = openssh_.get();
-    }
-    result = run(*openssh);
+    result = run(*openssh_);
     // A node that refuses everybody while it starts is reached by libssh2 again later.
-    if (result) {
-      const std::lock_guard lock(mutex_);
-      takes_openssh_ = true;
-    }
+    if (result) chosen_ = openssh_.get();
     return result;
   }
 
   const std::string node_name_;
   const SshSettings settings_;
   const std::unique_ptr<Remote> libssh2_;
-  mutable std::mutex mutex_;
-  std::unique_ptr<Remote> openssh_;  // made when it is needed; guarded, as below
-  bool takes_openssh_ = false;
+  std::mutex mutex_;
+  std::unique_ptr<Remote> openssh_;  // made once, under the lock, when it is needed
+  std::atomic<Remote*> chosen_ = libssh2_.get();
 };
 
 }  // namespace

@@ -6,21 +6,16 @@
 namespace ernstfall {
 namespace {
 
-ProcessSpec to_spec(const RemoteCommand& command) {
-  ProcessSpec spec;
-  spec.argv = command.by_sudo ? through_sudo(command.argv) : command.argv;
-  spec.stdin_text = command.stdin_text;
-  spec.max_output_bytes = command.max_output_bytes;
-  return spec;
-}
-
 class LocalRemote final : public Remote {
  public:
   explicit LocalRemote(std::string node_name) : node_name_(std::move(node_name)) {}
 
   Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
                           const std::stop_token& stop) override {
-    ERNSTFALL_TRY(ProcessResult result, run_process(to_spec(command), deadline, stop));
+    const ProcessSpec spec{.argv = command.by_sudo ? through_sudo(command.argv) : command.argv,
+                           .stdin_text = command.stdin_text,
+                           .max_output_bytes = command.max_output_bytes};
+    ERNSTFALL_TRY(ProcessResult result, run_process(spec, deadline, stop));
     return to_exec_result(std::move(result));
   }
 

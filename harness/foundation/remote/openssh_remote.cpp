@@ -27,16 +27,11 @@ class SshClient {
       : node_name_(std::move(node_name)),
         settings_(std::move(settings)),
         folder_(std::move(folder)) {}
-  SshClient(const SshClient&) = delete;
-  SshClient& operator=(const SshClient&) = delete;
 
   ~SshClient() {
     std::error_code ignored;
-    if (std::filesystem::exists(folder_ + "/s", ignored)) {
-      ProcessSpec spec;
-      spec.argv = arguments({"-O", "exit"}, {});
-      static_cast<void>(run_process(spec, Deadline::after(kEndTimeout), {}));
-    }
+    if (std::filesystem::exists(folder_ + "/s", ignored))
+      (void)run_process({arguments({"-O", "exit"}, {})}, Deadline::after(kEndTimeout), {});
     std::filesystem::remove_all(folder_, ignored);
   }
 
@@ -112,26 +107,16 @@ class OpensshRemote final : public Remote {
     auto ended =
         run_until_marks(client_->spec(command, exec_line(command.argv, mark, command.by_sudo)), out,
                         err, deadline, stop);
-    if (!ended) return failed_to_run(std::move(ended.error()));
+    if (!ended) return fail_at(ended.error().code, client_->node_name(), "{}", ended.error().what);
     if (out.complete() && err.complete()) {
       client_->reached();
       return make_exec_result(out, err);
     }
-    out.end();
     err.end();
     if (ended->exit_code == kSshFailed || ended->signal != 0)
       return tl::unexpected(client_->transport_error(err.text()));
-    if (!out.begun()) {
-      ended->out = out.take();
-      ended->err = err.take();
-      return fail_at(Errc::auth, client_->node_name(), "{}",
-                     not_begun(to_exec_result(std::move(*ended))));
-    }
-    if (ended->exit_code == 0)
-      return fail_at(Errc::protocol, client_->node_name(), "the command ended without a status: {}",
-                     elide(trim(err.text() + out.text()), 300));
-    ExecResult result = make_exec_result(out, err);
-    result.exit_code = ended->exit_code;
+    Result<ExecResult> result = result_without_marks(out, err, ended->exit_code, std::nullopt);
+    if (!result) result.error().where = client_->node_name();
     return result;
   }
 
@@ -160,11 +145,6 @@ class OpensshRemote final : public Remote {
   }
 
  private:
-  tl::unexpected<Error> failed_to_run(Error error) const {
-    error.where = client_->node_name();
-    return tl::unexpected(std::move(error));
-  }
-
   std::shared_ptr<SshClient> client_;
 };
 

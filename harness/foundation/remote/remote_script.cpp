@@ -144,6 +144,19 @@ ExecResult make_exec_result(MarkedOutput& out, MarkedOutput& err) {
   return result;
 }
 
+Result<ExecResult> result_without_marks(MarkedOutput& out, MarkedOutput& err, int status,
+                                        const std::optional<std::string>& signal) {
+  out.end();
+  err.end();
+  ExecResult result = make_exec_result(out, err);
+  result.exit_code = status;
+  if (signal) result.signal = *signal;
+  if (!out.begun()) return fail(Errc::auth, "{}", not_begun(result));
+  if (status != 0 || !signal.value_or("").empty()) return result;
+  return fail(Errc::protocol, "the command ended without a status: {}",
+              elide(trim(result.err + result.out), 300));
+}
+
 std::string not_begun(const ExecResult& instead) {
   return "the login shell did not run the command: " +
          with_last_line(instead.summary(), instead.err.empty() ? instead.out : "");

@@ -56,6 +56,10 @@ class MarkedOutput {
 // The result of a command whose outputs are both complete. A status above 128 is how a shell says
 // "killed by a signal".
 ExecResult make_exec_result(MarkedOutput& out, MarkedOutput& err);
+// The same if SSH ended before the last marks, with this status and signal. Errc::auth: the command
+// never began. Errc::protocol for a success, which is also what libssh2 says when no status came.
+Result<ExecResult> result_without_marks(MarkedOutput& out, MarkedOutput& err, int status,
+                                        const std::optional<std::string>& signal);
 // Why there is no answer at all: "the login shell did not run the command: exit 1: This account is
 // currently not available."
 std::string not_begun(const ExecResult& instead);

@@ -40,6 +40,7 @@ std::string exit_signal(LIBSSH2_SESSION* session, LIBSSH2_CHANNEL* channel) {
 
 Ssh2Channel::Ssh2Channel(std::shared_ptr<Ssh2Job> job)
     : job_(std::move(job)),
+      input_(job_->command.stdin_text),
       out_(job_->mark, job_->stream ? 2 * kMaxLineBytes : job_->command.max_output_bytes),
       err_(job_->mark, job_->stream ? kStreamErrBytes : job_->command.max_output_bytes) {}
 
@@ -92,11 +93,9 @@ Result<Ssh2Channel::Step> Ssh2Channel::request(Ssh2Session& session) {
 Result<Ssh2Channel::Step> Ssh2Channel::run(Ssh2Session& session) {
   ERNSTFALL_TRY(bool moved, feed(session));
   moved = deliver_lines() || moved;
-  bool out_ended = false;
-  bool err_ended = false;
   for (int i = 0; i < kReadsPerStep && !paused_; ++i) {
-    ERNSTFALL_TRY(const bool out_read, read(session, 0, out_ended));
-    ERNSTFALL_TRY(const bool err_read, read(session, SSH_EXTENDED_DATA_STDERR, err_ended));
+    ERNSTFALL_TRY(const bool out_read, read(session, 0));
+    ERNSTFALL_TRY(const bool err_read, read(session, SSH_EXTENDED_DATA_STDERR));
     moved = deliver_lines() || moved || out_read || err_read;
     if (!out_read && !err_read) break;
   }
@@ -127,23 +126,25 @@ Result<Ssh2Channel::Step> Ssh2Channel::await_close(Ssh2Session& session) {
 }
 
 Result<bool> Ssh2Channel::feed(Ssh2Session& session) {
-  const std::string& input = job_->command.stdin_text;
+  const bool stays_open = job_->command.keep_stdin;
   bool moved = false;
-  while (fed_ < input.size() && session.can_buffer()) {
-    const ssize_t put = libssh2_channel_write_ex(channel_, 0, input.data() + fed_,
-                                                 std::min(input.size() - fed_, kPacketBytes));
+  while (session.can_buffer()) {
+    if (stays_open && fed_ == input_.size()) {
+      const std::lock_guard lock(job_->mutex);
+      input_ = std::exchange(job_->input, {});
+      fed_ = 0;
+    }
+    if (fed_ == input_.size()) break;
+    const ssize_t put = libssh2_channel_write_ex(channel_, 0, input_.data() + fed_,
+                                                 std::min(input_.size() - fed_, kPacketBytes));
     if (put == LIBSSH2_ERROR_EAGAIN || put == 0) return moved;
     if (is_connection_error(put)) return tl::unexpected(lost(session));
     moved = true;
     // A command that has closed its input is no error; the rest is not sent.
-    fed_ = put < 0 ? input.size() : fed_ + static_cast<std::size_t>(put);
-  }
-  if (job_->command.keep_stdin) {
-    ERNSTFALL_TRY(const bool said, feed_more(session));
-    return moved || said;
+    fed_ = put < 0 ? input_.size() : fed_ + static_cast<std::size_t>(put);
   }
   // That of a stream ends with its channel, which is how the node learns that nobody listens.
-  if (fed_ == input.size() && !input_ended_ && !job_->stream) {
+  if (fed_ == input_.size() && !input_ended_ && !stays_open && !job_->stream) {
     const int rc = libssh2_channel_send_eof(channel_);
     if (is_connection_error(rc)) return tl::unexpected(lost(session));
     input_ended_ = rc != LIBSSH2_ERROR_EAGAIN;
@@ -152,34 +153,12 @@ Result<bool> Ssh2Channel::feed(Ssh2Session& session) {
   return moved;
 }
 
-// What the user of a stream with an open stdin has written since.
-Result<bool> Ssh2Channel::feed_more(Ssh2Session& session) {
-  bool moved = false;
-  while (session.can_buffer()) {
-    if (unsent_.empty()) {
-      const std::lock_guard lock(job_->mutex);
-      unsent_.swap(job_->input);
-    }
-    if (unsent_.empty()) return moved;
-    const ssize_t put = libssh2_channel_write_ex(channel_, 0, unsent_.data(),
-                                                 std::min(unsent_.size(), kPacketBytes));
-    if (put == LIBSSH2_ERROR_EAGAIN || put == 0) return moved;
-    if (is_connection_error(put)) return tl::unexpected(lost(session));
-    moved = true;
-    unsent_.erase(0, put < 0 ? unsent_.size() : static_cast<std::size_t>(put));
-  }
-  return moved;
-}
-
-Result<bool> Ssh2Channel::read(Ssh2Session& session, int stream_id, bool& end) {
+Result<bool> Ssh2Channel::read(Ssh2Session& session, int stream_id) {
   std::array<char, kPacketBytes> buffer;  // NOLINT: filled by the read
   const ssize_t got = libssh2_channel_read_ex(channel_, stream_id, buffer.data(), buffer.size());
   if (got == LIBSSH2_ERROR_EAGAIN) return false;
   if (is_connection_error(got)) return tl::unexpected(lost(session));
-  if (got <= 0) {
-    end = true;
-    return false;
-  }
+  if (got <= 0) return false;
   const std::string_view bytes(buffer.data(), static_cast<std::size_t>(got));
   (stream_id != 0 ? err_ : out_).feed(bytes);
   if (job_->stream && out_.begun()) unsplit_ += out_.take();
@@ -208,24 +187,12 @@ bool Ssh2Channel::deliver_lines() {
 
 // `status` and `signal` are those of the channel: they count when a mark is missing.
 Ssh2Channel::Step Ssh2Channel::finish(int status, const std::string& signal) {
-  const bool complete = out_.complete() && err_.complete();
-  if (!complete) {
-    out_.end();
-    err_.end();
-  }
-  const bool begun = out_.begun();
-  ExecResult result = make_exec_result(out_, err_);
-  if (!complete) {
-    result.exit_code = status;
-    result.signal = signal;
-    if (!begun) return fail_job(Errc::auth, not_begun(result));
-    // libssh2 also says 0 when no status came.
-    if (signal.empty() && status == 0)
-      return fail_job(Errc::protocol, "the command ended without a status: " +
-                                          std::string(elide(trim(result.err + result.out), 300)));
-  }
+  Result<ExecResult> result = out_.complete() && err_.complete()
+                                  ? make_exec_result(out_, err_)
+                                  : result_without_marks(out_, err_, status, signal);
+  if (!result) return fail_job(result.error().code, result.error().what);
   const std::lock_guard lock(job_->mutex);
-  job_->result = std::move(result);
+  job_->result = std::move(*result);
   job_->ended = true;
   job_->changed.notify_all();
   return Step::finished;

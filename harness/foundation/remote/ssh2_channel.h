@@ -22,8 +22,7 @@ class Ssh2Channel {
 
   explicit Ssh2Channel(std::shared_ptr<Ssh2Job> job);
 
-  Ssh2Job& job() { return *job_; }
-  const std::shared_ptr<Ssh2Job>& shared_job() const { return job_; }
+  Ssh2Job& job() const { return *job_; }
   bool opening() const { return stage_ == Stage::opening; }
   bool requesting() const { return stage_ == Stage::requesting; }
   // On another connection: nothing was sent on this one. Once, or a node that ends every connection
@@ -44,8 +43,7 @@ class Ssh2Channel {
   Result<Step> run(Ssh2Session& session);
   Result<Step> await_close(Ssh2Session& session);
   Result<bool> feed(Ssh2Session& session);
-  Result<bool> feed_more(Ssh2Session& session);
-  Result<bool> read(Ssh2Session& session, int stream_id, bool& end);
+  Result<bool> read(Ssh2Session& session, int stream_id);
   bool deliver_lines();
   Step finish(int status, const std::string& signal);
   Step fail_job(Errc code, std::string what);
@@ -53,9 +51,9 @@ class Ssh2Channel {
   std::shared_ptr<Ssh2Job> job_;
   LIBSSH2_CHANNEL* channel_ = nullptr;
   Stage stage_ = Stage::opening;
-  std::size_t fed_ = 0;
   bool opened_again_ = false;
-  std::string unsent_;  // with keep_stdin; unchanged while libssh2 has not taken its front
+  std::string input_;    // unchanged until libssh2 has taken all of it
+  std::size_t fed_ = 0;  // of input_
   bool input_ended_ = false;
   bool paused_ = false;
   MarkedOutput out_;

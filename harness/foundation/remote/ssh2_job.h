@@ -9,25 +9,23 @@
 #include <stop_token>
 #include <string>
 
-#include "harness/foundation/remote/remote.h"
+#include "harness/foundation/remote/remote_script.h"
 
 namespace ernstfall {
 
 struct Ssh2Job {
-  Ssh2Job(RemoteCommand command_, std::string line_, std::string mark_, bool stream_,
-          Deadline deadline_, std::stop_token stop_)
+  Ssh2Job(RemoteCommand command_, bool stream_, Deadline deadline_, std::stop_token stop_)
       : command(std::move(command_)),
-        line(std::move(line_)),
-        mark(std::move(mark_)),
         stream(stream_),
         deadline(deadline_),
         stop(std::move(stop_)) {}
 
   // Fixed from the start.
   const RemoteCommand command;
-  const std::string line;  // for the node's shell
-  const std::string mark;  // of exec_line() or stream_line()
   const bool stream;
+  const std::string mark = random_mark();
+  const std::string line =
+      stream ? stream_line(command, mark) : exec_line(command.argv, mark, command.by_sudo);
   const Deadline deadline;  // of the command, or of the start of a stream
   // The owner looks at it before it sends the command: the asking thread may wake up too late.
   const std::stop_token stop;

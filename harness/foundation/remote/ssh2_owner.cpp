@@ -138,18 +138,15 @@ bool Ssh2Owner::step_channels() {
 // Moves `channel` on and the iterator to the next. True when something was done.
 Result<bool> Ssh2Owner::step_one(std::list<Ssh2Channel>::iterator& channel) {
   const auto current = channel++;
-  if (current->opening()) {
-    const auto first = std::ranges::find_if(channels_, &Ssh2Channel::opening);
-    if (first != current || !room_for_channel()) return false;
-    ERNSTFALL_TRY(const Ssh2Channel::Step step, current->step(session_));
-    if (step == Ssh2Channel::Step::full) back_off(current);
-    if (step == Ssh2Channel::Step::moved) refusals_ = 0;
-    if (step == Ssh2Channel::Step::finished) drop(current);
-    return step == Ssh2Channel::Step::moved || step == Ssh2Channel::Step::finished;
-  }
+  const bool opens = current->opening();
+  if (opens &&
+      (std::ranges::find_if(channels_, &Ssh2Channel::opening) != current || !room_for_channel()))
+    return false;
   ERNSTFALL_TRY(const Ssh2Channel::Step step, current->step(session_));
+  if (step == Ssh2Channel::Step::full) back_off(current);
+  if (step == Ssh2Channel::Step::moved && opens) refusals_ = 0;
   if (step == Ssh2Channel::Step::finished) drop(current);
-  return step != Ssh2Channel::Step::waiting;
+  return step == Ssh2Channel::Step::moved || step == Ssh2Channel::Step::finished;
 }
 
 // The node refused another channel. Nothing has run yet, so retry when a channel closes, or
@@ -170,10 +167,7 @@ bool Ssh2Owner::free_closed() {
   const auto is_free = [](LIBSSH2_CHANNEL* channel) {
     return libssh2_channel_free(channel) != LIBSSH2_ERROR_EAGAIN;
   };
-  const auto end = std::remove_if(closed_.begin(), closed_.end(), is_free);
-  const bool freed = end != closed_.end();
-  closed_.erase(end, closed_.end());
-  return freed;
+  return std::erase_if(closed_, is_free) > 0;
 }
 
 bool Ssh2Owner::room_for_channel() const {
@@ -202,7 +196,7 @@ Deadline Ssh2Owner::next_deadline() const {
     next = Deadline::at(std::min(next.time(), next_open_));
   if (session_.ready() && reading()) next = next.at_most(access_.keepalive / 2);
   for (const Ssh2Channel& channel : channels_) {
-    Ssh2Job& job = *channel.shared_job();
+    Ssh2Job& job = channel.job();
     const std::lock_guard lock(job.mutex);
     if (!job.started) next = Deadline::at(std::min(next.time(), job.deadline.time()));
   }

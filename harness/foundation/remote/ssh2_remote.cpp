@@ -16,6 +16,21 @@ tl::unexpected<Error> with_place(Error error, const std::string& where) {
   return tl::unexpected(std::move(error));
 }
 
+// Waits until a command has ended, or a stream has started.
+Status hand_over(Ssh2Owner& owner, const std::shared_ptr<Ssh2Job>& job) {
+  ERNSTFALL_CHECK(owner.submit(job));
+  std::unique_lock lock(job->mutex);
+  if (job->changed.wait_until(lock, job->stop, job->deadline.time(),
+                              [&job] { return job->started || job->ended; })) {
+    if (!job->started && job->error) return with_place(*job->error, owner.where());
+    return {};
+  }
+  job->abandoned = true;
+  owner.nudge();
+  if (job->stop.stop_requested()) return fail_at(Errc::cancelled, owner.where(), "cancelled");
+  return fail_at(Errc::timeout, owner.where(), "not finished at its deadline");
+}
+
 class Ssh2LineStream final : public LineStream {
  public:
   Ssh2LineStream(std::shared_ptr<Ssh2Owner> owner, std::shared_ptr<Ssh2Job> job)
@@ -78,30 +93,16 @@ class Ssh2Remote final : public Remote {
 
   Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
                           const std::stop_token& stop) override {
-    const std::string mark = random_mark();
-    auto job = std::make_shared<Ssh2Job>(command, exec_line(command.argv, mark, command.by_sudo),
-                                         mark, false, deadline, stop);
-    ERNSTFALL_CHECK(owner_->submit(job));
-    std::unique_lock lock(job->mutex);
-    const bool ended =
-        job->changed.wait_until(lock, stop, deadline.time(), [&job] { return job->ended; });
-    if (!ended) return give_up(*owner_, *job, stop);
-    if (job->error) return with_place(*job->error, owner_->where());
+    const auto job = std::make_shared<Ssh2Job>(command, false, deadline, stop);
+    ERNSTFALL_CHECK(hand_over(*owner_, job));
     return std::move(job->result);
   }
 
   Result<std::unique_ptr<LineStream>> stream(const RemoteCommand& command, Deadline deadline,
                                              const std::stop_token& stop) override {
-    const std::string mark = random_mark();
-    auto job =
-        std::make_shared<Ssh2Job>(command, stream_line(command, mark), mark, true, deadline, stop);
+    const auto job = std::make_shared<Ssh2Job>(command, true, deadline, stop);
     const std::shared_ptr<Ssh2Owner> owner = owner_for_stream();
-    ERNSTFALL_CHECK(owner->submit(job));
-    std::unique_lock lock(job->mutex);
-    const bool known = job->changed.wait_until(lock, stop, deadline.time(),
-                                               [&job] { return job->started || job->ended; });
-    if (!known) return give_up(*owner, *job, stop);
-    if (!job->started) return with_place(*job->error, owner_->where());
+    ERNSTFALL_CHECK(hand_over(*owner, job));
     return std::make_unique<Ssh2LineStream>(owner, job);
   }
 
@@ -119,13 +120,6 @@ class Ssh2Remote final : public Remote {
     for (const auto& owner : further_owners_)
       if (owner.use_count() <= kStreamsPerConnection) return owner;
     return further_owners_.emplace_back(std::make_shared<Ssh2Owner>(settings_, owner_->where()));
-  }
-
-  tl::unexpected<Error> give_up(Ssh2Owner& owner, Ssh2Job& job, const std::stop_token& stop) {
-    job.abandoned = true;
-    owner.nudge();
-    if (stop.stop_requested()) return fail_at(Errc::cancelled, owner_->where(), "cancelled");
-    return fail_at(Errc::timeout, owner_->where(), "not finished at its deadline");
   }
 
   const SshSettings settings_;

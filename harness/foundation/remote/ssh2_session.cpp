@@ -113,23 +113,11 @@ Result<bool> Ssh2Session::advance() {
                 connected ? "completed SSH login" : "connection",
                 std::chrono::duration_cast<Millis>(access_.connect_timeout).count());
   }
-  Result<bool> result = true;
-  switch (phase_) {
-    case Phase::idle:
-      result = fail(Errc::internal, "advance() before start()");
-      break;
-    case Phase::connecting:
-      result = connecting();
-      break;
-    case Phase::handshake:
-      result = handshake();
-      break;
-    case Phase::login:
-      result = login();
-      break;
-    case Phase::ready:
-      break;
-  }
+  if (phase_ == Phase::idle) return fail(Errc::internal, "advance() before start()");
+  if (ready()) return true;
+  Result<bool> result = phase_ == Phase::connecting  ? connecting()
+                        : phase_ == Phase::handshake ? handshake()
+                                                     : login();
   if (!result) close();
   return result;
 }

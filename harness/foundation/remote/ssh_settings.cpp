@@ -35,17 +35,6 @@ std::string usual_known_hosts() {
   return home() + "/.ssh/known_hosts";
 }
 
-std::vector<std::string> systems_known_hosts() {
-  return {"/etc/ssh/ssh_known_hosts", "/etc/ssh/ssh_known_hosts2"};
-}
-
-// A value of ssh_config, of which "%" and blanks are a part.
-std::string config_word(const std::string& text) {
-  std::string word = "\"";
-  for (const char c : text) word += c == '%' ? std::string("%%") : std::string(1, c);
-  return word + "\"";
-}
-
 void append(Argv& argv, const Argv& more) {
   argv.insert(argv.end(), more.begin(), more.end());
 }
@@ -79,8 +68,8 @@ SshSettings as_it_says(const SshAccess& access) {
   if (full.user.empty()) full.user = "root";
   if (full.known_hosts_file.empty()) full.known_hosts_file = usual_known_hosts();
   settings.identities = {full.identity_file};
-  settings.known_hosts = systems_known_hosts();
-  settings.known_hosts.insert(settings.known_hosts.begin(), full.known_hosts_file);
+  settings.known_hosts = {full.known_hosts_file, "/etc/ssh/ssh_known_hosts",
+                          "/etc/ssh/ssh_known_hosts2"};
   const SshKeyInfo key = key_info(full.identity_file);
   settings.only_openssh =
       key.encrypted ? "a key with a passphrase" : beyond_libssh2(full.identity_file, key);
@@ -226,8 +215,9 @@ Argv ssh_options(const SshAccess& access) {
   if (!access.user.empty()) append(argv, {"-l", access.user});
   if (!access.identity_file.empty())
     append(argv, {"-i", access.identity_file, "-o", "IdentitiesOnly=yes"});
-  if (!access.known_hosts_file.empty())
-    append(argv, {"-o", "UserKnownHostsFile=" + config_word(access.known_hosts_file)});
+  // In ssh_config, "%" and blanks would mean something else.
+  const std::string quoted = "\"" + replace_all(access.known_hosts_file, "%", "%%") + "\"";
+  if (!access.known_hosts_file.empty()) append(argv, {"-o", "UserKnownHostsFile=" + quoted});
   return argv;
 }
 

@@ -13,15 +13,14 @@ namespace {
 
 constexpr std::size_t kMaxCommandBytes = 500;
 
-// Open until the program ends.
-int& trace_file() {
-  static int file = -1;
-  return file;
-}
+struct Trace {
+  int file = -1;  // open until the program ends
+  std::filesystem::path path;
+};
 
-std::filesystem::path& trace_path() {
-  static std::filesystem::path path;
-  return path;
+Trace& the_trace() {
+  static Trace trace;
+  return trace;
 }
 
 class TracedRemote final : public WrappedRemote {
@@ -55,11 +54,9 @@ class TracedRemote final : public WrappedRemote {
         fmt::format("{} {} {} {}: {}", format_utc(wall_now()), node_, format_duration(took), end,
                     elide(shell_quote(words), kMaxCommandBytes));
     if (const std::string name = command.name(); !name.empty()) line += "  # " + name;
-    for (char& c : line)
-      if (c == '\n') c = ' ';
-    line += '\n';
+    line = replace_all(line, "\n", " ") + "\n";
     // Together with lines of other threads; a full disk costs the trace and nothing else.
-    (void)!::write(trace_file(), line.data(), line.size());
+    (void)!::write(the_trace().file, line.data(), line.size());
   }
 
   const std::string node_;
@@ -68,18 +65,18 @@ class TracedRemote final : public WrappedRemote {
 }  // namespace
 
 Status trace_commands(const std::filesystem::path& file) {
-  trace_file() = ::open(file.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-  if (trace_file() < 0) return tl::unexpected(errno_error(file, "cannot write the trace"));
-  trace_path() = file;
+  the_trace().file = ::open(file.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+  if (the_trace().file < 0) return tl::unexpected(errno_error(file, "cannot write the trace"));
+  the_trace().path = file;
   return {};
 }
 
 const std::filesystem::path& traced_to() {
-  return trace_path();
+  return the_trace().path;
 }
 
 std::unique_ptr<Remote> with_trace(const std::string& node_name, std::unique_ptr<Remote> remote) {
-  if (trace_file() < 0) return remote;
+  if (the_trace().file < 0) return remote;
   return std::make_unique<TracedRemote>(node_name, std::move(remote));
 }
 

@@ -149,10 +149,11 @@ TEST(LocalProcess, WaitCollectsTheRestOfTheOutput) {
   EXPECT_EQ(result->out.size(), 300000U);
 }
 
-TEST(LocalProcess, FeedsStdinTextAndThenEndsIt) {
-  ProcessSpec spec{.argv = {"wc", "-c"}};
-  spec.stdin_text = std::string(1'000'000, 'y');
-  const auto process = start(spec);
+TEST(LocalProcess, TakesLongInputOnlyFromWrite) {
+  EXPECT_FALSE(LocalProcess::start({.argv = {"wc", "-c"}, .stdin_text = "y"}));
+  const auto process = start({.argv = {"wc", "-c"}});
+  EXPECT_TRUE(process->write(std::string(1'000'000, 'y')));
+  process->close_input();
   EXPECT_EQ(trim(process->next_line(shortly(), {}).value().value()), "1000000");
   EXPECT_FALSE(process->write("more"));
 }
