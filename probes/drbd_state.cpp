@@ -30,21 +30,12 @@ constexpr ParamSpec kParams[] = {
      "how long the stream may be behind a poll before it counts as deaf"},
 };
 
-struct Versions {
-  std::string utils;
-  std::string kernel;
-};
-
-Versions parse_versions(const std::string& out) {
-  Versions versions;
-  for (const std::string& line : split(out, '\n')) {
-    const std::size_t equals = line.find('=');
-    if (equals == std::string::npos) continue;
-    const std::string value(trim(std::string_view(line).substr(equals + 1)));
-    if (line.compare(0, equals, "DRBDADM_VERSION") == 0) versions.utils = value;
-    if (line.compare(0, equals, "DRBD_KERNEL_VERSION") == 0) versions.kernel = value;
-  }
-  return versions;
+// The last "KEY=value" in the output of `drbdadm --version`.
+std::string version_of(const std::string& out, const std::string& key) {
+  std::string value;
+  for (const std::string& line : split(out, '\n'))
+    if (line.starts_with(key + "=")) value = trim(std::string_view(line).substr(key.size() + 1));
+  return value;
 }
 
 class DrbdStateProbe final : public Probe {
@@ -59,8 +50,6 @@ class DrbdStateProbe final : public Probe {
         open_max_(open_max),
         monitor_(resource_, grace) {}
   ~DrbdStateProbe() override { stop(); }
-  DrbdStateProbe(const DrbdStateProbe&) = delete;
-  DrbdStateProbe& operator=(const DrbdStateProbe&) = delete;
 
   SourceId source() const override { return source_; }
 
@@ -82,9 +71,8 @@ class DrbdStateProbe final : public Probe {
         return;
       }
     }
-    const TimeNs now = history_.clock().now();
-    (void)history_.append(Sample{source_, scheduled, now, now, Outcome::missed, 0,
-                                 "the poll before has no answer yet"});
+    record_unsent(history_, source_, scheduled, Outcome::missed,
+                  "the poll before has no answer yet");
   }
 
   void stop() override {
@@ -119,11 +107,12 @@ class DrbdStateProbe final : public Probe {
         {.argv = {"drbdsetup", "events2", "--timestamps", "--statistics", resource_}}, deadline,
         stop);
     if (!stream) return not_open(stream.error());
-    const Versions versions = parse_versions(version->out);
     const std::lock_guard lock(mutex_);
     trouble_.clear();
-    const TimeNs now = record(kinds::kDrbdStreamOpen,
-                              dump_json({{"utils", versions.utils}, {"kernel", versions.kernel}}));
+    const TimeNs now =
+        record(kinds::kDrbdStreamOpen,
+               dump_json({{"utils", version_of(version->out, "DRBDADM_VERSION")},
+                          {"kernel", version_of(version->out, "DRBD_KERNEL_VERSION")}}));
     monitor_.opened(now);
     return std::move(*stream);
   }
@@ -281,8 +270,7 @@ Result<std::unique_ptr<Probe>> make_drbd_state(const ProbeContext& context, cons
   ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, node));
   return std::make_unique<DrbdStateProbe>(
       context.history, *remote, source, context.cluster.drbd->resource, spec.timeout,
-      context.cluster.scaled(kOpenMax),
-      context.cluster.scaled(Nanos(static_cast<std::int64_t>(grace.number))));
+      context.cluster.scaled(kOpenMax), context.cluster.scaled(grace.duration()));
 }
 
 }  // namespace

@@ -16,27 +16,6 @@ constexpr std::array kPageParams{
     ParamSpec{"login", ParamValue::Kind::boolean, "false", false,
               "ask as the user of the cluster file"}};
 
-class PageProbe final : public HttpProbe {
- public:
-  PageProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec,
-            HttpRequest request, std::string contains, std::string json)
-      : HttpProbe(context, source, spec),
-        request_(std::move(request)),
-        contains_(std::move(contains)),
-        json_(std::move(json)) {}
-
-  void fire(TimeNs scheduled) override {
-    ask(scheduled, request_, [contains = contains_, json = json_](const HttpResponse& response) {
-      return judge_page(response, contains, json);
-    });
-  }
-
- private:
-  const HttpRequest request_;
-  const std::string contains_;
-  const std::string json_;
-};
-
 // With a `node`, the samples describe that node and do not count towards whether users are served.
 Result<std::unique_ptr<Probe>> make_page_probe(const ProbeContext& context, const ProbeSpec& spec,
                                                const Node* node) {
@@ -57,8 +36,12 @@ Result<std::unique_ptr<Probe>> make_page_probe(const ProbeContext& context, cons
     ERNSTFALL_TRY(request, request_with_login(service, request.url));
   }
   ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, node));
-  return std::make_unique<PageProbe>(context, source, spec, std::move(request), contains.text,
-                                     json.text);
+  const auto judge = [contains, json](const HttpResponse& response) {
+    return judge_page(response, contains.text, json.text);
+  };
+  return make_http_probe(context, source, spec, {.slot = [request, judge] {
+                           return SlotRequests{request, judge};
+                         }});
 }
 
 bool has_direct_url(const Cluster& cluster, const Node& node) {

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <optional>
 
-#include "harness/foundation/core/threads.h"
 #include "probes/between_slots.h"
 #include "probes/restraint.h"
 #include "probes/service_folder.h"
@@ -12,125 +11,143 @@
 #include "probes/service_turns.h"
 
 namespace ernstfall {
+namespace http_probe {
 namespace {
 
-using std::chrono::seconds;
-
-constexpr Nanos kDrainMargin = seconds(2);
+constexpr Nanos kDrainMargin = std::chrono::seconds(2);
 // For a request that starts after the deadline: it times out at once.
 constexpr Nanos kShortestTimeout = std::chrono::milliseconds(1);
-constexpr std::size_t kMinBodyBytes = 64;
-constexpr std::size_t kMaxBodyBytes = 1U << 20U;
 
-}  // namespace
-
-struct HttpProbe::State {
-  State(const ProbeContext& context, const ProbeSpec& spec)
+// What all slots of a probe share. Late responses keep it alive.
+struct Shared {
+  Shared(const ProbeContext& context, const ProbeSpec& spec)
       : history(context.history),
-        restraint(period_of(spec), spec.timeout),
+        http(context.http),
+        restraint(period_of(spec.rate_hz), spec.timeout),
         turn(context.turns ? context.turns->join_probe(spec) : ServiceTurn()),
         open(most_in_flight(spec.timeout, spec.rate_hz, HttpEngine::kMaxInFlight)) {}
 
-  void forget(TimeNs scheduled) {
-    restraint.forget(scheduled);
-    turn.forget(scheduled);
-  }
-  void pass_over(SourceId source, TimeNs scheduled, Outcome outcome, std::string_view why = {}) {
-    const TimeNs now = history.clock().now();
-    (void)history.append(Sample{source, scheduled, now, now, outcome, 0, std::string(why)});
-  }
-
   HistoryWriter& history;
+  HttpEngine& http;
   Restraint restraint;
   const ServiceTurn turn;
   OpenRequests open;
 };
 
-// The requests of one slot. Lives as long as one of them is in flight.
-struct HttpProbe::Slot {
-  const std::shared_ptr<State> state;
-  HttpEngine& http;
-  const SourceId source;
-  const TimeNs scheduled;
-  const TimeNs ends;  // when its time is over
-  const Next next;
+// Lives as long as one of its requests is in flight.
+struct Slot {
+  std::shared_ptr<Shared> probe;
+  SourceId source = 0;
+  TimeNs scheduled = 0;
+  TimeNs ends = 0;  // when its time is over
+  std::function<NextStep(const HttpResponse&)> next;
   std::optional<TimeNs> started = {};
 
-  static void submit(const std::shared_ptr<Slot>& slot, HttpRequest request) {
-    const bool accepted = slot->http.submit(
-        std::move(request), [slot](const HttpResponse& response) { go_on(slot, response); });
-    if (accepted) return;
-    slot->state->forget(slot->scheduled);
-    slot->state->pass_over(slot->source, slot->scheduled, Outcome::missed,
-                           "too many HTTP requests are in flight");
-    slot->state->open.end();
+  void miss(std::string_view why) const {
+    probe->restraint.forget(scheduled);
+    probe->turn.forget(scheduled);
+    record_unsent(probe->history, source, scheduled, Outcome::missed, why);
   }
 
- private:
-  static void go_on(const std::shared_ptr<Slot>& slot, const HttpResponse& response) {
-    if (!slot->started) slot->started = response.started;
-    std::variant<HttpRequest, Judgement> next = slot->next(response);
-    if (auto* const request = std::get_if<HttpRequest>(&next)) {
-      request->timeout = std::max<Nanos>(Nanos(slot->ends - response.ended), kShortestTimeout);
-      submit(slot, std::move(*request));
-      return;
-    }
-    slot->state->restraint.take(slot->scheduled, response);
-    const Judgement& judgement = std::get<Judgement>(next);
-    slot->state->turn.end(slot->scheduled, judgement.outcome, response);
-    (void)slot->state->history.append(Sample{slot->source, slot->scheduled, *slot->started,
-                                             response.ended, judgement.outcome, code_of(response),
-                                             elide(judgement.detail, kMaxDetailBytes)});
-    slot->state->open.end();
+  void end(const Judgement& judgement, const HttpResponse& last) const {
+    probe->restraint.take(scheduled, last);
+    probe->turn.end(scheduled, judgement.outcome, last);
+    (void)probe->history.append(Sample{source, scheduled, started.value_or(last.started),
+                                       last.ended, judgement.outcome, code_of(last),
+                                       elide(judgement.detail, kMaxDetailBytes)});
+    probe->open.end();
   }
 };
 
-HttpProbe::HttpProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec)
-    : context_(context),
-      service_(*context.cluster.service),
-      source_(source),
-      timeout_(spec.timeout),
-      state_(std::make_shared<State>(context, spec)),
-      between_(between_slots_source({0, spec.id, spec.probe, "", 0, spec.timeout.count()})) {}
-
-void HttpProbe::fire_between_slots(TimeNs at) {
-  if (!state_->turn.is_strained(at)) return;
-  if (!between_source_) {
-    const Result<SourceId> defined = state_->history.define_source(between_);
-    if (!defined) return;
-    between_source_ = *defined;
-  }
-  if (!state_->turn.take_between_slots(at)) return;
-  is_between_slots_ = true;
-  fire(at);
-  is_between_slots_ = false;
+void send_in_slot(const std::shared_ptr<Slot>& slot, HttpRequest request) {
+  const auto go_on = [slot](const HttpResponse& response) {
+    NextStep step = slot->next(response);
+    auto* const next = std::get_if<HttpRequest>(&step);
+    if (next == nullptr) return slot->end(std::get<Judgement>(step), response);
+    if (!slot->started) slot->started = response.started;
+    next->timeout = std::max<Nanos>(Nanos(slot->ends - response.ended), kShortestTimeout);
+    send_in_slot(slot, std::move(*next));
+  };
+  if (slot->probe->http.submit(std::move(request), go_on)) return;
+  slot->miss("too many HTTP requests are in flight");
+  slot->probe->open.end();
 }
 
-void HttpProbe::ask(TimeNs scheduled, HttpRequest request, Judge judge) {
-  ask_in_turn(scheduled, std::move(request),
-              [judge = std::move(judge)](const HttpResponse& response)
-                  -> std::variant<HttpRequest, Judgement> { return judge(response); });
-}
+class HttpProbe final : public Probe {
+ public:
+  HttpProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec, HttpProbePlan plan)
+      : context_(context),
+        source_(source),
+        spec_(spec),
+        plan_(std::move(plan)),
+        shared_(std::make_shared<Shared>(context, spec)) {}
 
-void HttpProbe::ask_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
-  const SourceId source = is_between_slots_ ? *between_source_ : source_;
-  const bool may_ask = (is_between_slots_ || state_->turn.take(scheduled)) &&
-                       state_->restraint.may_ask(scheduled, state_->turn.longest_pause());
-  if (!may_ask && context_.spare_service) {
-    state_->turn.forget(scheduled);
-    if (!is_between_slots_) state_->pass_over(source, scheduled, Outcome::held_back);
-    return;
+  SourceId source() const override { return source_; }
+
+  Status start() override {
+    const auto retries = [this] { return retry_limits(context_.cluster, spec_.timeout); };
+    if (plan_.needs_folder)
+      ERNSTFALL_CHECK(make_service_folder(context_.http, *context_.cluster.service, context_.run_id,
+                                          retries(), context_.stop, context_.say));
+    for (const Question& question : plan_.at_start)
+      ERNSTFALL_CHECK(
+          ask_until_good(context_.http, question, retries(), context_.stop, context_.say));
+    return {};
   }
-  if (!state_->open.begin()) {
-    state_->forget(scheduled);
-    return state_->pass_over(source, scheduled, Outcome::missed,
-                             "too many requests of this probe are in flight");
+
+  void fire(TimeNs scheduled) override {
+    if (!ask(source_, scheduled, shared_->turn.take(scheduled)))
+      record_unsent(context_.history, source_, scheduled, Outcome::held_back);
   }
-  first.timeout = timeout_;
-  const auto slot = std::make_shared<Slot>(Slot{state_, context_.http, source, scheduled,
-                                                state_->history.clock().now() + timeout_.count(),
-                                                std::move(next)});
-  Slot::submit(slot, std::move(first));
+
+  void fire_between_slots(TimeNs at) override {
+    if (!shared_->turn.is_strained(at)) return;
+    if (!between_) {
+      const Result<SourceId> defined = context_.history.define_source(
+          between_slots_source({0, spec_.id, spec_.probe, "", 0, spec_.timeout.count()}));
+      if (!defined) return;
+      between_ = *defined;
+    }
+    if (shared_->turn.take_between_slots(at)) ask(*between_, at, true);
+  }
+
+  void stop() override { shared_->open.wait_for_all(steady_now() + spec_.timeout + kDrainMargin); }
+
+ private:
+  // False: the request was held back, to spare the service.
+  bool ask(SourceId source, TimeNs scheduled, bool has_turn) {
+    SlotRequests requests = plan_.slot();
+    const bool may_ask =
+        has_turn && shared_->restraint.may_ask(scheduled, shared_->turn.longest_pause());
+    if (!may_ask && context_.spare_service) {
+      shared_->turn.forget(scheduled);
+      return false;
+    }
+    const TimeNs ends = context_.history.clock().now() + spec_.timeout.count();
+    const auto slot =
+        std::make_shared<Slot>(Slot{shared_, source, scheduled, ends, std::move(requests.next)});
+    requests.first.timeout = spec_.timeout;
+    if (shared_->open.begin())
+      send_in_slot(slot, std::move(requests.first));
+    else
+      slot->miss("too many requests of this probe are in flight");
+    return true;
+  }
+
+  const ProbeContext context_;
+  const SourceId source_;
+  const ProbeSpec spec_;
+  const HttpProbePlan plan_;
+  const std::shared_ptr<Shared> shared_;
+  std::optional<SourceId> between_;  // defined at the first outage, by the schedule's thread
+};
+
+}  // namespace
+}  // namespace http_probe
+
+std::unique_ptr<Probe> make_http_probe(const ProbeContext& context, SourceId source,
+                                       const ProbeSpec& spec, HttpProbePlan plan) {
+  return std::make_unique<http_probe::HttpProbe>(context, source, spec, std::move(plan));
 }
 
 HttpRequest folder_request(HttpRequest like, std::string url) {
@@ -140,35 +157,16 @@ HttpRequest folder_request(HttpRequest like, std::string url) {
   return like;
 }
 
-std::string HttpProbe::folder_url() const {
-  return webdav_url(service_, run_folder(context_.run_id) + "/");
-}
-
-void HttpProbe::upload_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
+SlotRequests mending_folder(const std::string& folder_url, const SlotRequests& upload) {
   constexpr int kNoFolder = 409;
-  Next mending = [first, folder = folder_url(), then = std::move(next), answers = 0,
-                  makes_folder = false](
-                     const HttpResponse& response) mutable -> std::variant<HttpRequest, Judgement> {
-    if (std::exchange(makes_folder, false)) return first;
-    if (++answers > 1 || response.status != kNoFolder) return then(response);
+  const auto mending = [folder_url, upload, answers = 0,
+                        makes_folder = false](const HttpResponse& response) mutable -> NextStep {
+    if (std::exchange(makes_folder, false)) return upload.first;
+    if (++answers > 1 || response.status != kNoFolder) return upload.next(response);
     makes_folder = true;
-    return folder_request(first, folder);
+    return folder_request(upload.first, folder_url);
   };
-  ask_in_turn(scheduled, std::move(first), std::move(mending));
-}
-
-Status HttpProbe::make_folder() const {
-  return make_service_folder(context_.http, service_, context_.run_id, retries(), context_.stop,
-                             context_.say);
-}
-
-Status HttpProbe::ask_at_start(HttpRequest request, Judge judge, std::string_view what) const {
-  return ask_until_good(context_.http, {service_, std::move(request), std::move(judge), what},
-                        retries(), context_.stop, context_.say);
-}
-
-void HttpProbe::stop() {
-  state_->open.wait_for_all(steady_now() + timeout_ + kDrainMargin);
+  return {upload.first, mending};
 }
 
 Result<const ServiceConfig*> service_of(const Cluster& cluster, std::string_view name) {
@@ -178,8 +176,7 @@ Result<const ServiceConfig*> service_of(const Cluster& cluster, std::string_view
 
 Result<std::size_t> body_size_of(std::span<const ParamSpec> specs, const Params& params) {
   ERNSTFALL_TRY(const ParamValue size, param_or_default(specs, params, "size"));
-  if (size.number < static_cast<double>(kMinBodyBytes) ||
-      size.number > static_cast<double>(kMaxBodyBytes))
+  if (size.number < 64 || size.number > (1U << 20U))
     return fail(Errc::usage, "size: {} is not between 64 B and 1 MiB", size.text);
   return static_cast<std::size_t>(size.number);
 }

@@ -35,8 +35,6 @@ class NodeReachProbe final : public Probe {
   NodeReachProbe(HistoryWriter& history, ReachEngine& engine, SourceId source, ReachRequest request)
       : history_(history), engine_(engine), source_(source), request_(std::move(request)) {}
   ~NodeReachProbe() override { stop(); }
-  NodeReachProbe(const NodeReachProbe&) = delete;
-  NodeReachProbe& operator=(const NodeReachProbe&) = delete;
 
   SourceId source() const override { return source_; }
 
@@ -49,11 +47,8 @@ class NodeReachProbe final : public Probe {
       open_.end();
     };
     if (engine_.submit(request_, done)) return;
-    ReachResponse response;
-    response.started = response.ended = history_.clock().now();
-    response.own_fault = true;
-    response.detail = "too many questions in flight";
-    done(response);
+    record_unsent(history_, source_, scheduled, Outcome::missed, "too many questions in flight");
+    open_.end();
   }
 
   // Each answer has a timeout: this ends.

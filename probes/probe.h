@@ -84,10 +84,14 @@ struct ProbeType {
 
 // What the names of a further resource's sources end with: "/db". Empty for the first resource.
 std::string resource_suffix(const DrbdConfig& drbd);
-Nanos period_of(const ProbeSpec& spec);  // of a spec with a rate
+Nanos period_of(double rate_hz);
 // The source of samples that `spec`, as given to make(), stands for.
 Result<SourceId> define_probe_source(const ProbeContext& context, const ProbeSpec& spec,
                                      const Node* node);
+
+// The sample of a slot in which no request was sent.
+void record_unsent(HistoryWriter& history, SourceId source, TimeNs slot, Outcome outcome,
+                   std::string_view why = {});
 
 std::span<const ProbeType* const> all_probes();
 const ProbeType* find_probe(std::string_view name);

@@ -29,9 +29,7 @@ std::string source_name(const ProbeSpec& spec, const Node* node) {
   std::string id = spec.id.empty() ? spec.probe : spec.id;
   if (node == nullptr) return id;
   const std::string suffix = "@" + spec.on;
-  if (id.size() > suffix.size() &&
-      id.compare(id.size() - suffix.size(), suffix.size(), suffix) == 0)
-    id.resize(id.size() - suffix.size());
+  if (id.size() > suffix.size() && id.ends_with(suffix)) id.resize(id.size() - suffix.size());
   return id + "@" + node->name;
 }
 
@@ -68,8 +66,6 @@ class Runner final : public ProbeRunner {
  public:
   explicit Runner(HistoryWriter& history) : history_(history) {}
   ~Runner() override { stop(); }
-  Runner(const Runner&) = delete;
-  Runner& operator=(const Runner&) = delete;
 
   Status add(const ProbeContext& context, ProbeSpec spec) {
     ERNSTFALL_TRY(const ProbeType* const type, type_of(spec));
@@ -88,10 +84,10 @@ class Runner final : public ProbeRunner {
       if (!names_.insert(one.id).second)
         return fail(Errc::usage, "two probes are named \"{}\"; give one an id of its own", one.id);
       ERNSTFALL_TRY(auto probe, type->make(context, one, node));
-      tasks_.push_back(task_of(*probe, period_of(one), type->service_rank > 0));
+      tasks_.push_back(task_of(*probe, period_of(one.rate_hz), type->service_rank > 0));
       if (context.turns && context.turns->is_lead(one.id))
         tasks_.push_back(looks_of(*probe));
-      else if (context.turns && type->needs_login && period_of(one) >= kStaggeredPeriod)
+      else if (context.turns && type->needs_login && period_of(one.rate_hz) >= kStaggeredPeriod)
         tasks_.back() = staggered(tasks_.back());
       probes_.push_back(std::move(probe));
     }
@@ -160,19 +156,20 @@ std::string resource_suffix(const DrbdConfig& drbd) {
   return drbd.is_further ? "/" + drbd.resource : "";
 }
 
-Nanos period_of(const ProbeSpec& spec) {
-  return Nanos(std::llround(1e9 / spec.rate_hz));
+Nanos period_of(double rate_hz) {
+  return Nanos(std::llround(1e9 / rate_hz));
 }
 
 Result<SourceId> define_probe_source(const ProbeContext& context, const ProbeSpec& spec,
                                      const Node* node) {
-  Source source;
-  source.name = spec.id;
-  source.kind = spec.probe;
-  if (node != nullptr) source.node = node->name;
-  source.period_ns = period_of(spec).count();
-  source.timeout_ns = spec.timeout.count();
-  return context.history.define_source(std::move(source));
+  return context.history.define_source({0, spec.id, spec.probe, node != nullptr ? node->name : "",
+                                        period_of(spec.rate_hz).count(), spec.timeout.count()});
+}
+
+void record_unsent(HistoryWriter& history, SourceId source, TimeNs slot, Outcome outcome,
+                   std::string_view why) {
+  const TimeNs now = history.clock().now();
+  (void)history.append(Sample{source, slot, now, now, outcome, 0, std::string(why)});
 }
 
 Result<std::unique_ptr<ProbeRunner>> ProbeRunner::start(const ProbeContext& context,

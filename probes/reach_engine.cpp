@@ -7,8 +7,6 @@
 
 #include <array>
 #include <cerrno>
-#include <cstring>
-#include <map>
 #include <optional>
 #include <set>
 #include <unordered_map>
@@ -55,7 +53,7 @@ bool is_own_fault(int error) {
   }
 }
 
-Result<SocketAddress> look_up(const std::string& host, std::uint16_t port) {
+Result<SocketAddress> look_up(const std::string& host, int port) {
   const auto found = look_up_host(host, port);
   if (found) return found->front();
   return fail(Errc::usage, "\"{}\" is no address: {}", host, found.error().what);
@@ -111,8 +109,6 @@ class Engine final : public ReachEngine {
     wake_.wake();
     thread_.join();
   }
-  Engine(const Engine&) = delete;
-  Engine& operator=(const Engine&) = delete;
 
   bool can_icmp() const override { return icmp4_ || icmp6_; }
 
@@ -189,24 +185,15 @@ class Engine final : public ReachEngine {
     flight.response.started = clock_.at(now);
     flight.deadline = now + flight.request.timeout;
     deadlines_.emplace(flight.deadline, serial);
-    const auto to = address_of(flight.request);
+    // A raw IPv6 socket refuses addresses with a port.
+    const auto to = look_up(flight.request.address,
+                            flight.request.kind == Kind::icmp ? 0 : flight.request.port);
     if (!to) return finish_with(serial, EAFNOSUPPORT, to.error().what);
     flight.to = *to;
     if (flight.request.kind == Kind::icmp)
       send_echo(serial, flight);
     else
       begin_connection(serial, flight);
-  }
-
-  // Names are looked up once: a name server that is slow must not make a node look slow.
-  Result<SocketAddress> address_of(const ReachRequest& request) {
-    // A raw IPv6 socket refuses addresses with a port.
-    const std::uint16_t port = request.kind == Kind::icmp ? std::uint16_t{0} : request.port;
-    const auto key = std::pair(request.address, port);
-    if (const auto known = addresses_.find(key); known != addresses_.end()) return known->second;
-    ERNSTFALL_TRY(const SocketAddress address, look_up(request.address, port));
-    if (addresses_.size() < kMaxInFlight) addresses_.emplace(key, address);
-    return address;
   }
 
   void send_echo(std::uint64_t serial, Flight& flight) {
@@ -317,7 +304,6 @@ class Engine final : public ReachEngine {
   std::unordered_map<std::uint64_t, Flight> flights_;
   std::set<std::pair<SteadyTime, std::uint64_t>> deadlines_;  // one for each flight
   std::vector<IcmpAnswer> answers_;
-  std::map<std::pair<std::string, std::uint16_t>, SocketAddress> addresses_;
 
   Mutex mutex_;
   bool ending_ = false;

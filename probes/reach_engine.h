@@ -19,7 +19,8 @@ struct ReachRequest {
     ssh_banner  // connect and read "SSH-": the daemon answers, not only the kernel
   };
   Kind kind = Kind::tcp;
-  std::string address;  // IPv4 or IPv6 literal, or a name that resolves at once (/etc/hosts)
+  std::string
+      address;  // from resolve_to_literal(): a slow name server must not make a node look slow
   std::uint16_t port = 22;
   Nanos timeout = std::chrono::seconds(1);
 };

@@ -9,15 +9,6 @@
 namespace ernstfall {
 namespace {
 
-struct DueTask {
-  TimeNs due = 0;
-  std::size_t task = 0;
-  // std::priority_queue has the largest on top; the first task of two that are due together wins.
-  bool operator<(const DueTask& other) const {
-    return due != other.due ? due > other.due : task > other.task;
-  }
-};
-
 // Without this the kernel may wake us 50 us late to save power. Real-time priority is a bonus that
 // an ordinary user does not get; the lowest one is enough to go before everything that is not.
 void ask_for_punctuality() {
@@ -32,19 +23,20 @@ void ask_for_punctuality() {
 void follow_schedule(const RunClock& clock, const std::vector<ScheduledTask>& tasks,
                      const std::stop_token& stop) {
   ask_for_punctuality();
-  std::priority_queue<DueTask> slots;
+  using Due = std::pair<TimeNs, std::size_t>;  // of two that are due together, the first task wins
+  std::priority_queue<Due, std::vector<Due>, std::greater<>> slots;
   const TimeNs begin = clock.now();
   for (std::size_t i = 0; i < tasks.size(); ++i) slots.push({begin, i});
-  while (!slots.empty() && sleep_until(Deadline::at(clock.steady(slots.top().due)), stop)) {
-    const DueTask slot = slots.top();
+  while (!slots.empty() && sleep_until(Deadline::at(clock.steady(slots.top().first)), stop)) {
+    const auto [due, index] = slots.top();
     slots.pop();
-    const ScheduledTask& task = tasks[slot.task];
+    const ScheduledTask& task = tasks[index];
     const TimeNs now = clock.now();
-    if (now - slot.due > task.period.count())
-      task.missed(slot.due, now);
+    if (now - due > task.period.count())
+      task.missed(due, now);
     else
-      task.fire(slot.due);
-    slots.push({slot.due + task.period.count(), slot.task});
+      task.fire(due);
+    slots.push({due + task.period.count(), index});
   }
 }
 

@@ -90,7 +90,7 @@ std::shared_ptr<ServiceTurns> ServiceTurns::among(const std::vector<ProbeSpec>& 
     rank = type->service_rank;
   }
   if (lead == nullptr) return nullptr;
-  const bool asks_seldom = lead->rate_hz > 0 && period_of(*lead) > kShortPeriod;
+  const bool asks_seldom = lead->rate_hz > 0 && period_of(lead->rate_hz) > kShortPeriod;
   if (!asks_seldom && lead->timeout <= kShortTimeout) return nullptr;
   auto turns = std::make_shared<ServiceTurns>();
   turns->lead_id_ = id_of(*lead);
@@ -101,10 +101,10 @@ std::shared_ptr<ServiceTurns> ServiceTurns::among(const std::vector<ProbeSpec>& 
 }
 
 ServiceTurn ServiceTurns::join_probe(const ProbeSpec& spec) {
-  if (spec.id == page_id_) return join(Role::page, period_of(spec));
+  if (spec.id == page_id_) return join(Role::page, period_of(spec.rate_hz));
   if (spec.probe == kHttpDirect.name || service_turns::is_plain_page(spec)) return {};
-  if (!is_lead(spec.id)) return join(Role::probe, period_of(spec));
-  ServiceTurn turn = join(Role::lead, period_of(spec));
+  if (!is_lead(spec.id)) return join(Role::probe, period_of(spec.rate_hz));
+  ServiceTurn turn = join(Role::lead, period_of(spec.rate_hz));
   const std::lock_guard lock(mutex_);
   lead_ = turn.asker_;
   timeout_ = spec.timeout;

@@ -48,7 +48,7 @@ class Turn {
  public:
   explicit Turn(std::shared_ptr<const Upload> upload) : upload_(std::move(upload)) {}
 
-  std::variant<HttpRequest, Judgement> operator()(const HttpResponse& response) {
+  NextStep operator()(const HttpResponse& response) {
     const bool last = !url_.empty() && sent_ == upload_->content.size();
     // Only the last piece creates the file: an incomplete upload is certainly not stored.
     if (!response.completed()) return last ? judge_stored(response) : judge_no_answer(response);
@@ -74,23 +74,6 @@ class Turn {
   std::size_t sent_ = 0;
 };
 
-class TusUploadProbe final : public HttpProbe {
- public:
-  TusUploadProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec, Upload upload)
-      : HttpProbe(context, source, spec),
-        upload_(std::make_shared<const Upload>(std::move(upload))) {}
-
-  Status start() override { return make_folder(); }
-  void fire(TimeNs scheduled) override {
-    upload_in_turn(scheduled, upload_->create(fmt::format("t{}-{}", source(), next_++)),
-                   Turn(upload_));
-  }
-
- private:
-  const std::shared_ptr<const Upload> upload_;
-  std::uint64_t next_ = 0;
-};
-
 Result<std::unique_ptr<Probe>> make_tus_upload(const ProbeContext& context, const ProbeSpec& spec,
                                                const Node*) {
   ERNSTFALL_TRY(const ServiceConfig* const service, service_of(context.cluster, "tus.upload"));
@@ -100,12 +83,16 @@ Result<std::unique_ptr<Probe>> make_tus_upload(const ProbeContext& context, cons
     return fail(Errc::usage, "size: {} is not between 1 B and 256 MiB", size.text);
   if (piece.number < kMinPiece)
     return fail(Errc::usage, "piece: {} is less than 1 KiB", piece.text);
-  Upload upload;
-  ERNSTFALL_TRY(upload.request, webdav_request(*service, "POST", run_folder(context.run_id)));
-  upload.content = probe_body(context.run_id, static_cast<std::size_t>(size.number));
-  upload.piece = static_cast<std::size_t>(piece.number);
+  const auto upload = std::make_shared<Upload>();
+  ERNSTFALL_TRY(upload->request, webdav_request(*service, "POST", run_folder(context.run_id)));
+  upload->content = probe_body(context.run_id, static_cast<std::size_t>(size.number));
+  upload->piece = static_cast<std::size_t>(piece.number);
   ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, nullptr));
-  return std::make_unique<TusUploadProbe>(context, source, spec, std::move(upload));
+  const auto slot = [upload, source, number = std::uint64_t{0}]() mutable {
+    return mending_folder(upload->request.url + "/",
+                          {upload->create(fmt::format("t{}-{}", source, number++)), Turn(upload)});
+  };
+  return make_http_probe(context, source, spec, {.needs_folder = true, .slot = slot});
 }
 
 }  // namespace

@@ -19,59 +19,33 @@ constexpr ParamSpec kParams[] = {
 // So a file that grew counts as different, not as an endless response.
 constexpr std::size_t kRoomForMore = 64U << 10U;
 
-class WebdavReadProbe final : public HttpProbe {
- public:
-  WebdavReadProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec,
-                  HttpRequest get, std::string body)
-      : HttpProbe(context, source, spec),
-        get_(std::move(get)),
-        body_(std::move(body)),
-        sha256_(sha256_hex(body_)) {}
+// Shared, because a response may outlive the probe.
+struct KnownFile {
+  std::size_t size = 0;
+  std::string sha256;
+  std::vector<HttpRequest> store_again;  // the folder first: it may be as new as the file
 
-  Status start() override {
-    ERNSTFALL_CHECK(make_folder());
-    ERNSTFALL_CHECK(ask_at_start(put_request(), judge_stored, "storing the known file"));
-    return ask_at_start(get_, judge(), "reading the known file");
+  Judgement judge(const HttpResponse& response) const {
+    return judge_known_file(response, size, sha256);
   }
-
-  void fire(TimeNs scheduled) override {
-    ask_in_turn(scheduled, get_,
-                [again = store_again_, judged = judge(), lost = Judgement(), sent = 0U](
-                    const HttpResponse& response) mutable -> std::variant<HttpRequest, Judgement> {
-                  if (sent == 0) {
-                    lost = judged(response);
-                    const bool answered =
-                        response.completed() && (response.status == 404 || response.status == 200);
-                    if (!answered || lost.outcome != Outcome::failed) return lost;
-                  }
-                  if (sent < again->size()) return again->at(sent++);
-                  if (is_available(judged(response).outcome)) lost.outcome = Outcome::degraded;
-                  return lost;
-                });
-  }
-
- private:
-  Judge judge() const {
-    return [size = body_.size(), sha256 = sha256_](const HttpResponse& response) {
-      return judge_known_file(response, size, sha256);
-    };
-  }
-
-  HttpRequest put_request() const {
-    HttpRequest put = get_;
-    put.method = "PUT";
-    put.body = body_;
-    return put;
-  }
-
-  const HttpRequest get_;
-  const std::string body_;
-  const std::string sha256_;
-  // The folder first: it may be as new as the file. Shared, because a response may outlive this probe.
-  const std::shared_ptr<const std::vector<HttpRequest>> store_again_ =
-      std::make_shared<std::vector<HttpRequest>>(
-          std::vector{folder_request(get_, folder_url()), put_request(), get_});
 };
+
+SlotRequests read_or_store_again(const std::shared_ptr<const KnownFile>& file,
+                                 const HttpRequest& get) {
+  const auto next = [file, lost = Judgement(),
+                     sent = 0U](const HttpResponse& response) mutable -> NextStep {
+    if (sent == 0) {
+      lost = file->judge(response);
+      const bool answered =
+          response.completed() && (response.status == 404 || response.status == 200);
+      if (!answered || lost.outcome != Outcome::failed) return lost;
+    }
+    if (sent < file->store_again.size()) return file->store_again[sent++];
+    if (is_available(file->judge(response).outcome)) lost.outcome = Outcome::degraded;
+    return lost;
+  };
+  return {get, next};
+}
 
 Result<std::unique_ptr<Probe>> make_webdav_read(const ProbeContext& context, const ProbeSpec& spec,
                                                 const Node*) {
@@ -79,11 +53,20 @@ Result<std::unique_ptr<Probe>> make_webdav_read(const ProbeContext& context, con
   ERNSTFALL_TRY(const std::size_t size, body_size_of(kParams, spec.params));
   ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, nullptr));
   const std::string name = fmt::format("known{}", source);
-  ERNSTFALL_TRY(HttpRequest get,
-                webdav_request(*service, "GET", run_folder(context.run_id) + "/" + name));
+  const std::string folder = run_folder(context.run_id) + "/";
+  ERNSTFALL_TRY(HttpRequest get, webdav_request(*service, "GET", folder + name));
   get.max_body_bytes = size + kRoomForMore;
-  return std::make_unique<WebdavReadProbe>(context, source, spec, std::move(get),
-                                           probe_body(context.run_id + " " + name, size));
+  HttpRequest put = get;
+  put.method = "PUT";
+  put.body = probe_body(context.run_id + " " + name, size);
+  const auto file = std::make_shared<const KnownFile>(KnownFile{
+      size, sha256_hex(put.body), {folder_request(get, webdav_url(*service, folder)), put, get}});
+  return make_http_probe(context, source, spec,
+                         {.needs_folder = true,
+                          .at_start = {{*service, put, judge_stored, "storing the known file"},
+                                       {*service, get, std::bind_front(&KnownFile::judge, file),
+                                        "reading the known file"}},
+                          .slot = std::bind_front(read_or_store_again, file, get)});
 }
 
 }  // namespace

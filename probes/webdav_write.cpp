@@ -11,41 +11,27 @@ constexpr ParamSpec kParams[] = {
     {"size", ParamValue::Kind::bytes, "4KiB", false, "size of each file"},
 };
 
-class WebdavWriteProbe final : public HttpProbe {
- public:
-  WebdavWriteProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec,
-                   HttpRequest put, std::size_t size)
-      : HttpProbe(context, source, spec), put_(std::move(put)), size_(size) {}
-
-  Status start() override {
-    ERNSTFALL_CHECK(make_folder());
-    return ask_at_start(next_put(), judge_stored, "storing a file");
-  }
-
-  void fire(TimeNs scheduled) override { upload_in_turn(scheduled, next_put(), judge_stored); }
-
- private:
-  // Called by start() before the schedule exists, and by the schedule's thread.
-  HttpRequest next_put() {
-    const std::string name = fmt::format("w{}-{}", source(), next_++);
-    HttpRequest put = put_;
-    put.url = webdav_url(service_, run_folder(context_.run_id) + "/" + name);
-    put.body = probe_body(context_.run_id + " " + name, size_);
-    return put;
-  }
-
-  const HttpRequest put_;
-  const std::size_t size_;
-  std::uint64_t next_ = 0;
-};
-
 Result<std::unique_ptr<Probe>> make_webdav_write(const ProbeContext& context, const ProbeSpec& spec,
                                                  const Node*) {
   ERNSTFALL_TRY(const ServiceConfig* const service, service_of(context.cluster, "webdav.write"));
   ERNSTFALL_TRY(const std::size_t size, body_size_of(kParams, spec.params));
-  ERNSTFALL_TRY(HttpRequest put, webdav_request(*service, "PUT", run_folder(context.run_id)));
+  ERNSTFALL_TRY(const HttpRequest to_folder,
+                webdav_request(*service, "PUT", run_folder(context.run_id) + "/"));
   ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, nullptr));
-  return std::make_unique<WebdavWriteProbe>(context, source, spec, std::move(put), size);
+  const auto put = [to_folder, source, size, run_id = context.run_id](std::uint64_t number) {
+    const std::string name = fmt::format("w{}-{}", source, number);
+    HttpRequest request = to_folder;
+    request.url += name;
+    request.body = probe_body(run_id + " " + name, size);
+    return request;
+  };
+  const auto slot = [put, folder = to_folder.url, number = std::uint64_t{0}]() mutable {
+    return mending_folder(folder, {put(++number), judge_stored});
+  };
+  return make_http_probe(context, source, spec,
+                         {.needs_folder = true,
+                          .at_start = {{*service, put(0), judge_stored, "storing a file"}},
+                          .slot = slot});
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 #include "harness/execution/load/canary.h"
 
 #include <algorithm>
-#include <cmath>
 #include <limits>
 #include <map>
 #include <optional>
@@ -11,6 +10,7 @@
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/threads.h"
 #include "harness/foundation/history/kinds.h"
+#include "probes/probe.h"
 
 namespace ernstfall {
 namespace {
@@ -25,18 +25,14 @@ constexpr Nanos kLifetimeMargin = std::chrono::minutes(2);
 class LiveCanary final : public BlockCanary {
  public:
   LiveCanary(HistoryWriter& history, std::vector<CanaryNode> nodes, CanaryPlace place,
-             const LoadSpec& spec, const CanarySettings& settings, std::uint64_t blocks,
-             SourceId source)
+             const LoadSpec& spec, const CanarySettings& settings, SourceId source)
       : history_(history),
         nodes_(std::move(nodes)),
         place_(std::move(place)),
-        period_(std::llround(1e9 / spec.rate_hz)),
+        period_(period_of(spec.rate_hz)),
         settings_(settings),
-        blocks_(blocks),
         source_(source),
         sync_(history) {}
-  LiveCanary(const LiveCanary&) = delete;
-  LiveCanary& operator=(const LiveCanary&) = delete;
   ~LiveCanary() override { stop(); }
 
   Status begin(const std::stop_token& stop) {
@@ -82,11 +78,6 @@ class LiveCanary final : public BlockCanary {
   }
 
  private:
-  struct Written {
-    CanaryFile file;
-    int stretch = 0;
-  };
-
   void follow(const std::stop_token& stop);
   bool may_write(const std::stop_token& stop);
   bool write_stretch(const CanaryNode& node, const std::stop_token& stop);
@@ -95,7 +86,7 @@ class LiveCanary final : public BlockCanary {
   void take_ack(const CanaryAck& ack);
   // Errc::unreachable and the like: the node says nothing. Errc::refused: not mounted there.
   // Errc::corrupt: mounted, and not all of it can be read.
-  Status read_back(const CanaryNode& node, const std::vector<Written>& written, int round,
+  Status read_back(const CanaryNode& node, const std::vector<CanaryFile>& written, int round,
                    Deadline deadline, const std::stop_token& stop);
 
   void event(std::string_view kind, const Json& fields) {
@@ -103,7 +94,7 @@ class LiveCanary final : public BlockCanary {
   }
   void note(const Status& status) {
     const std::lock_guard lock(mutex_);
-    if (!status && !error_) error_ = status.error();
+    if (recorded_) recorded_ = status;
   }
   void note_trouble(const std::string& node, const std::string& text) {
     const std::lock_guard lock(mutex_);
@@ -115,13 +106,13 @@ class LiveCanary final : public BlockCanary {
   const CanaryPlace place_;
   const Nanos period_;
   const CanarySettings settings_;
-  const std::uint64_t blocks_;  // of the first file
+  const std::uint64_t blocks_ = place_.file_bytes / kCanaryBlockBytes;  // of the first file
   const SourceId source_;
   GroupSync sync_;
 
   mutable Mutex mutex_;  // guards what follows
   Condition changed_;
-  std::vector<Written> files_;  // of which a block may have been written
+  std::vector<CanaryFile> files_;  // of which a block may have been written; index = stretch
   std::uint64_t next_seq_ = 0;
   int next_number_ = 0;
   int round_ = 0;
@@ -130,7 +121,7 @@ class LiveCanary final : public BlockCanary {
   std::stop_source stretch_stop_;
   int rounds_ = 0;                              // over all nodes, without a writer
   std::map<std::string, std::string> trouble_;  // why the last attempt on a node failed
-  std::optional<Error> error_;
+  Status recorded_;                             // the first failure
 
   std::size_t last_node_ = 0;  // of the thread alone
   Thread thread_;
@@ -142,10 +133,10 @@ bool LiveCanary::may_write(const std::stop_token& stop) {
   if (!changed_.wait(lock, stop, [this] { return !paused_; })) return false;
   if (stop.stop_requested()) return false;
   if (files_.size() >= static_cast<std::size_t>(kMaxStretches)) {
-    const int last = files_.back().stretch;
     lock.unlock();
-    event(kinds::kCanaryEnd,
-          {{"node", ""}, {"stretch", last}, {"why", "no more files: it writes nothing any more"}});
+    event(kinds::kCanaryEnd, {{"node", ""},
+                              {"stretch", kMaxStretches - 1},
+                              {"why", "no more files: it writes nothing any more"}});
     return false;
   }
   stretch_stop_ = std::stop_source();
@@ -196,15 +187,10 @@ bool LiveCanary::write_stretch(const CanaryNode& node, const std::stop_token& st
   }
   const std::string why = take_lines(**stream, node, file, both.get_token());
   stream->reset();  // ends the writer, before anybody is told that it has ended
-  bool wrote = false;
-  int stretch = 0;
-  {
-    const std::lock_guard lock(mutex_);
-    wrote = !files_.empty() && files_.back().file.number == file.number;
-    if (wrote) stretch = files_.back().stretch;
-  }
+  // Without the lock: only this thread changes the list.
+  const bool wrote = !files_.empty() && files_.back().number == file.number;
   if (wrote)
-    event(kinds::kCanaryEnd, {{"node", node.name}, {"stretch", stretch}, {"why", why}});
+    event(kinds::kCanaryEnd, {{"node", node.name}, {"stretch", files_.size() - 1}, {"why", why}});
   else
     note_trouble(node.name, why);
   return wrote;
@@ -228,17 +214,17 @@ std::string LiveCanary::take_lines(LineStream& stream, const CanaryNode& node,
       if (ack->seq >= file.first && ack->seq < file.first + file.blocks) take_ack(*ack);
     } else if (line->value().starts_with("begin ") && !begun) {
       begun = true;
-      Json fields{{"node", node.name}, {"device", line->value().substr(6)}};
       {
         const std::lock_guard lock(mutex_);
-        files_.push_back({file, static_cast<int>(files_.size())});
+        files_.push_back(file);
         next_seq_ = file.first + file.blocks;
-        fields["stretch"] = files_.back().stretch;
         changed_.notify_all();
       }
-      fields["first"] = file.first;
-      fields["blocks"] = file.blocks;
-      event(kinds::kCanaryBegin, fields);
+      event(kinds::kCanaryBegin, {{"node", node.name},
+                                  {"device", line->value().substr(6)},
+                                  {"stretch", files_.size() - 1},
+                                  {"first", file.first},
+                                  {"blocks", file.blocks}});
     } else {
       last_words = elide(**line, kMaxWhyBytes);  // "refused ...", "failed ...", "full", "nowhere"
     }
@@ -253,31 +239,26 @@ void LiveCanary::take_ack(const CanaryAck& ack) {
   sync_.request();
 }
 
-Status LiveCanary::read_back(const CanaryNode& node, const std::vector<Written>& written, int round,
-                             Deadline deadline, const std::stop_token& stop) {
-  std::vector<CanaryFile> files;
-  for (const Written& one : written) files.push_back(one.file);
+Status LiveCanary::read_back(const CanaryNode& node, const std::vector<CanaryFile>& written,
+                             int round, Deadline deadline, const std::stop_token& stop) {
   const TimeNs asked = history_.clock().now();
   ERNSTFALL_TRY(const ExecResult result,
-                node.remote->exec(canary_read(place_, files), deadline, stop));
+                node.remote->exec(canary_read(place_, written), deadline, stop));
   if (result.exit_code == kCanaryNowhere)
     return fail_at(Errc::refused, node.name, "{} is not mounted", place_.path);
-  if (!result.ok() || result.truncated) {
-    const std::string why = canary_refusal(result.out);
-    return fail_at(Errc::corrupt, node.name, "{}", why.empty() ? result.summary() : why);
-  }
+  if (!result.ok() || result.truncated)
+    return fail_at(Errc::corrupt, node.name, "{}", canary_trouble(result));
   Status status;
-  const std::vector<CanaryFound> all = parse_canary_found(result.out);
-  for (const Written& one : written) {
-    const auto it = std::find_if(all.begin(), all.end(),
-                                 [&](const CanaryFound& f) { return f.number == one.file.number; });
-    const CanaryFound found = it == all.end() ? CanaryFound{} : *it;
+  std::map<int, CanaryFound> all = parse_canary_found(result.out);
+  for (std::size_t stretch = 0; stretch < written.size(); ++stretch) {
+    const CanaryFile& file = written[stretch];
+    const CanaryFound& found = all[file.number];
     Json runs = Json::array();
     for (const CanaryRun& run : found.runs) runs.push_back({run.state, run.from, run.to});
     event(kinds::kCanaryAudit, {{"node", node.name},
-                                {"stretch", one.stretch},
-                                {"first", one.file.first},
-                                {"blocks", one.file.blocks},
+                                {"stretch", stretch},
+                                {"first", file.first},
+                                {"blocks", file.blocks},
                                 {"asked_ns", asked},
                                 {"how", found.how},
                                 {"runs", std::move(runs)},
@@ -285,18 +266,18 @@ Status LiveCanary::read_back(const CanaryNode& node, const std::vector<Written>&
                                 {"round", round},
                                 {"saw", found.saw}});
     if (!found.complete)
-      status = fail_at(Errc::corrupt, node.name, "file {}: {}", one.file.number,
+      status = fail_at(Errc::corrupt, node.name, "file {}: {}", file.number,
                        found.problem.empty() ? "no word on it" : found.problem);
   }
   return status;
 }
 
 Status LiveCanary::audit(Deadline deadline, const std::stop_token& stop) {
-  std::vector<Written> written;
+  std::vector<CanaryFile> written;
   {
     const std::lock_guard lock(mutex_);
     written = files_;
-    if (error_) return tl::unexpected(*error_);
+    ERNSTFALL_CHECK(recorded_);
   }
   const Deadline found_until = deadline.at_most(settings_.find);
   while (true) {
@@ -331,16 +312,11 @@ Result<std::unique_ptr<BlockCanary>> BlockCanary::start(
     const std::string& name, const LoadSpec& spec, const CanarySettings& settings,
     const std::stop_token& stop) {
   ERNSTFALL_TRY(CanaryPlace place, canary_place(spec, run_id));
-  ERNSTFALL_TRY(const ParamValue size,
-                param_or_default(kCanaryBlock.params, spec.params, "file_size"));
-  Source described;
-  described.name = name;
-  described.kind = std::string(kCanaryBlock.name);
-  described.period_ns = std::llround(1e9 / spec.rate_hz);
-  ERNSTFALL_TRY(const SourceId source, history.define_source(std::move(described)));
-  auto canary = std::make_unique<LiveCanary>(
-      history, std::move(nodes), std::move(place), spec, settings,
-      static_cast<std::uint64_t>(size.number) / kCanaryBlockBytes, source);
+  ERNSTFALL_TRY(const SourceId source,
+                history.define_source({0, name, std::string(kCanaryBlock.name), "",
+                                       period_of(spec.rate_hz).count()}));
+  auto canary = std::make_unique<LiveCanary>(history, std::move(nodes), std::move(place), spec,
+                                             settings, source);
   if (const auto begun = canary->begin(stop); !begun) {
     canary->stop();
     (void)canary->cleanup(Deadline::after(settings.ask), {});

@@ -3,6 +3,7 @@
 #include <cctype>
 
 #include "harness/execution/load/canary.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/history/kinds.h"
 
@@ -42,18 +43,15 @@ const CatalogueEntry kCanaryBlock{
 
 Result<CanaryPlace> canary_place(const LoadSpec& spec, const std::string& run_id) {
   const std::string where = spec.place.empty() ? spec.load : spec.place;
-  CanaryPlace place;
-  place.run_id = run_id;
   ERNSTFALL_TRY(const ParamValue path, param_or_default(kCanaryBlock.params, spec.params, "path"));
   ERNSTFALL_TRY(const ParamValue size,
                 param_or_default(kCanaryBlock.params, spec.params, "file_size"));
-  place.path = path.text;
   const auto bytes = static_cast<std::uint64_t>(size.number);
-  if (!is_plain_path(place.path))
+  if (!is_plain_path(path.text))
     return fail_at(Errc::usage, where,
                    "path: \"{}\" is no mount point; expected as in /srv/cloud, without spaces and "
                    "without a slash at its end",
-                   place.path);
+                   path.text);
   if (bytes < kCanaryMinFileBytes || bytes > kCanaryMaxFileBytes ||
       bytes % (4 * kCanaryBlockBytes) != 0)
     return fail_at(Errc::usage, where,
@@ -64,7 +62,7 @@ Result<CanaryPlace> canary_place(const LoadSpec& spec, const std::string& run_id
                    spec.load);
   if (!(spec.rate_hz > 0) || spec.rate_hz > kCanaryMaxRateHz)
     return fail_at(Errc::usage, where, "rate: expected above 0 and at most {}Hz", kCanaryMaxRateHz);
-  return place;
+  return CanaryPlace{path.text, run_id, bytes};
 }
 
 Status check_load_plans(const Scenario& scenario) {
@@ -76,14 +74,10 @@ Status check_load_plans(const Scenario& scenario) {
 Result<std::string> check_canary(const std::vector<CanaryNode>& nodes, const LoadSpec& spec,
                                  Nanos ask, const std::stop_token& stop) {
   ERNSTFALL_TRY(const CanaryPlace place, canary_place(spec, "check"));
-  ERNSTFALL_TRY(const ParamValue size,
-                param_or_default(kCanaryBlock.params, spec.params, "file_size"));
-  const auto need = 2 * static_cast<std::uint64_t>(size.number);
+  const std::uint64_t need = 2 * place.file_bytes;
   std::vector<std::string> mounted;
   std::string summary;
-  std::vector<std::string> names;
   for (const CanaryNode& node : nodes) {
-    names.push_back(node.name);
     ERNSTFALL_TRY(const ExecResult result,
                   node.remote->exec(canary_check(place), Deadline::after(ask), stop));
     if (result.exit_code == kShellNotFound)
@@ -91,11 +85,8 @@ Result<std::string> check_canary(const std::vector<CanaryNode>& nodes, const Loa
           spec, fmt::format("{}: there is no perl; install the package perl-base", node.name));
     if (result.exit_code == kCanaryNowhere) continue;
     const auto found = parse_canary_mount(result.out);
-    if (!result.ok() || !found) {
-      const std::string why = canary_refusal(result.out);
-      return canary_refused(spec,
-                            fmt::format("{}: {}", node.name, why.empty() ? result.summary() : why));
-    }
+    if (!result.ok() || !found)
+      return canary_refused(spec, node.name + ": " + canary_trouble(result));
     if (found->free_bytes < need)
       return canary_refused(spec, fmt::format("{}: {} free on {}; {} needs {}, twice its file",
                                               node.name, format_bytes(found->free_bytes),
@@ -106,8 +97,8 @@ Result<std::string> check_canary(const std::vector<CanaryNode>& nodes, const Loa
                           found->fs_type, format_bytes(need / 2));
   }
   if (mounted.empty())
-    return canary_refused(
-        spec, fmt::format("{} is mounted on none of {}", place.path, join(names, ", ")));
+    return canary_refused(spec, fmt::format("{} is mounted on none of {}", place.path,
+                                            join(pluck(nodes, &CanaryNode::name), ", ")));
   if (mounted.size() > 1)
     return canary_refused(
         spec, fmt::format("{} is mounted on {} at once", place.path, join(mounted, " and ")));
@@ -117,7 +108,7 @@ Result<std::string> check_canary(const std::vector<CanaryNode>& nodes, const Loa
 Status remove_canary(const std::vector<CanaryNode>& nodes, const CanaryPlace& place,
                      Deadline deadline, const std::stop_token& stop) {
   std::string trouble;
-  std::string refused;
+  std::vector<std::string> refused;
   bool removed = false;
   for (const CanaryNode& node : nodes) {
     const auto result = node.remote->exec(canary_remove(place), deadline, stop);
@@ -126,13 +117,12 @@ Status remove_canary(const std::vector<CanaryNode>& nodes, const CanaryPlace& pl
     } else if (result->ok()) {
       removed = true;
     } else if (result->exit_code != kCanaryNowhere) {
-      const std::string why = canary_refusal(result->out);
-      refused += fmt::format("{}{}: {}", refused.empty() ? "" : "; ", node.name,
-                             why.empty() ? result->summary() : why);
+      refused.push_back(node.name + ": " + canary_trouble(*result));
     }
   }
   if (!refused.empty())
-    return fail(Errc::io, "{}/{}: {}", place.path, canary_folder(place.run_id), refused);
+    return fail(Errc::io, "{}/{}: {}", place.path, canary_folder(place.run_id),
+                join(refused, "; "));
   if (removed) return {};
   return fail(Errc::unreachable, "{} is mounted on no node that answers{}", place.path, trouble);
 }

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "embedded/load.h"
-#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
@@ -16,11 +15,6 @@ RemoteCommand run_canary(std::string_view mode, const CanaryPlace& place, const 
   return {
       with_more({"perl", "-", std::string(mode), place.path, place.run_id, kCanaryMounts}, args),
       std::string(embedded::canary_pl)};
-}
-
-CanaryFound& found_of(std::vector<CanaryFound>& all, int number) {
-  if (!contains(all, &CanaryFound::number, number)) all.emplace_back().number = number;
-  return *find_by(all, &CanaryFound::number, number);
 }
 
 }  // namespace
@@ -53,10 +47,10 @@ RemoteCommand canary_remove(const CanaryPlace& place) {
   return run_canary("remove", place, {});
 }
 
-std::string canary_refusal(std::string_view output) {
-  for (const std::string& line : split(output, '\n'))
-    if (line.starts_with("refused ")) return line.substr(8);
-  return {};
+std::string canary_trouble(const ExecResult& result) {
+  for (const std::string& line : split(result.out, '\n'))
+    if (line.starts_with("refused ") && line != "refused ") return line.substr(8);
+  return result.summary();
 }
 
 std::optional<CanaryMount> parse_canary_mount(std::string_view output) {
@@ -81,27 +75,27 @@ std::optional<CanaryAck> parse_canary_ack(std::string_view line) {
   return ack;
 }
 
-std::vector<CanaryFound> parse_canary_found(std::string_view output) {
-  std::vector<CanaryFound> all;
+std::map<int, CanaryFound> parse_canary_found(std::string_view output) {
+  std::map<int, CanaryFound> all;
   for (const std::string& line : split(output, '\n')) {
     const std::vector<std::string> words = split(line, ' ');
     int number = 0;
     if (words.size() < 2 || !parse_number(words[1], number)) continue;
     if (words[0] == "file" && words.size() == 3) {
-      found_of(all, number).how = words[2];
+      all[number].how = words[2];
     } else if (words[0] == "run" && words.size() == 5) {
       CanaryRun run{words[2], 0, 0};
       if (parse_number(words[3], run.from) && parse_number(words[4], run.to))
-        found_of(all, number).runs.push_back(std::move(run));
+        all[number].runs.push_back(std::move(run));
     } else if (words[0] == "saw") {
-      found_of(all, number).saw = join(std::span(words).subspan(2), " ");
+      all[number].saw = join(std::span(words).subspan(2), " ");
     } else if (words[0] == "end") {
-      found_of(all, number).complete = true;
+      all[number].complete = true;
     } else if (words[0] == "problem") {
-      found_of(all, number).problem = join(std::span(words).subspan(2), " ");
+      all[number].problem = join(std::span(words).subspan(2), " ");
     }
   }
-  for (CanaryFound& found : all) found.complete = found.complete && found.problem.empty();
+  for (auto& [number, found] : all) found.complete = found.complete && found.problem.empty();
   return all;
 }
 

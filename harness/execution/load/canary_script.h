@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,8 +27,9 @@ inline constexpr std::uint64_t kCanaryBlockBytes = 4096;
 inline constexpr const char* kCanaryMounts = "/proc/self/mountinfo";
 
 struct CanaryPlace {
-  std::string path;    // mount point of the replicated volume, without a slash at its end
-  std::string run_id;  // letters, digits, "-", "_", "." only
+  std::string path;              // mount point of the replicated volume, without a slash at its end
+  std::string run_id;            // letters, digits, "-", "_", "." only
+  std::uint64_t file_bytes = 0;  // of the first file
 };
 
 // A file of the canary: the blocks `first` to `first` + `blocks` - 1, in order.
@@ -55,8 +57,8 @@ RemoteCommand canary_remove(const CanaryPlace& place);
 inline constexpr int kCanaryRefused = 3;  // "refused WHY" on stdout
 inline constexpr int kCanaryNowhere = 4;  // nothing is mounted at `path` here
 
-// "refused WHY" in the output; empty: it says no such thing.
-std::string canary_refusal(std::string_view output);
+// Why it failed: what follows "refused" in the output, or else how it ended.
+std::string canary_trouble(const ExecResult& result);
 
 // "mounted DEVICE FSTYPE FREE_BYTES", the answer to check.
 struct CanaryMount {
@@ -81,13 +83,12 @@ struct CanaryRun {
 };
 // What was found of one file.
 struct CanaryFound {
-  int number = 0;
   std::string how;  // direct, cached (the file system has no direct reads), absent
   std::vector<CanaryRun> runs;
   bool complete = false;  // the runs are all, and nothing failed
   std::string saw;        // begin of the first wrong block
   std::string problem;
 };
-std::vector<CanaryFound> parse_canary_found(std::string_view output);
+std::map<int, CanaryFound> parse_canary_found(std::string_view output);  // by CanaryFile::number
 
 }  // namespace ernstfall

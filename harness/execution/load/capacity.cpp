@@ -22,86 +22,6 @@ Deadline answer_deadline() {
   return Deadline::after(kCapacityAnswerMax);
 }
 
-class RampStep {
- public:
-  RampStep(UserFiles& files, const CapacityRamp& ramp, bool uploads, std::uint64_t clients,
-           std::uint64_t files_max, std::uint64_t unflushed_max)
-      : files_(files),
-        ramp_(ramp),
-        uploads_(uploads),
-        clients_(clients),
-        files_max_(files_max),
-        unflushed_max_(unflushed_max) {}
-
-  Status take() {
-    Threads threads;
-    for (std::uint64_t i = 0; i < clients_; ++i) threads.start([this] { work(); });
-    if (uploads_) keep_flushing();
-    threads.stop();
-    return status_;
-  }
-  std::uint64_t bytes() const { return (uploads_ ? flushed_ : answered_) * ramp_.size_bytes; }
-
- private:
-  void work() {
-    std::unique_lock lock(mutex_);
-    while (true) {
-      changed_.wait(lock,
-                    [this] { return !uploads_ || !status_ || begun_ - flushed_ < unflushed_max_; });
-      if (!status_ || until_.expired() || begun_ >= files_max_) break;
-      const std::string name = std::to_string(begun_++);
-      lock.unlock();
-      const Status done =
-          uploads_ ? files_.upload(name, ramp_.size_bytes, HttpConnection::kept, answer_deadline())
-                   : files_.download(kFileToDownload, ramp_.size_bytes, answer_deadline());
-      lock.lock();
-      if (done) ++answered_;
-      note(done);
-    }
-    ++ended_;
-    changed_.notify_all();
-  }
-
-  // Each flush costs the server processor time, so it waits for a file of each client until the step ends.
-  bool is_flush_due() const {
-    return ended_ == clients_ || answered_ - flushed_ >= (ended_ == 0 ? clients_ : 1);
-  }
-
-  void keep_flushing() {
-    std::unique_lock lock(mutex_);
-    while (true) {
-      changed_.wait(lock, [this] { return is_flush_due(); });
-      if (!status_ || answered_ == flushed_) return;
-      const std::uint64_t covered = answered_;
-      lock.unlock();
-      const Status done = files_.flush(Copies::connected, answer_deadline());
-      lock.lock();
-      if (done) flushed_ = covered;
-      note(done);
-    }
-  }
-
-  void note(const Status& done) {
-    if (status_) status_ = done;
-    changed_.notify_all();
-  }
-
-  UserFiles& files_;
-  const CapacityRamp& ramp_;
-  const bool uploads_;
-  const std::uint64_t clients_;
-  const std::uint64_t files_max_;
-  const std::uint64_t unflushed_max_;
-  const Deadline until_ = Deadline::after(ramp_.step);
-  Mutex mutex_;
-  Condition changed_;
-  Status status_;  // the first failure
-  std::uint64_t begun_ = 0;
-  std::uint64_t answered_ = 0;
-  std::uint64_t flushed_ = 0;
-  std::uint64_t ended_ = 0;
-};
-
 struct Ramp {
   UserFiles& files;
   const CapacityRamp& ramp;
@@ -139,31 +59,104 @@ struct Ramp {
     return files.flush(Copies::connected, answer_deadline());
   }
 
-  Status measure(nlohmann::json& fields) {
-    ERNSTFALL_CHECK(prepare());
-    auto before = counters();
-    const RunClock clock;
-    RampStep step(files, ramp, uploads, static_cast<std::uint64_t>(clients), files_max(),
-                  unflushed_max());
-    Status taken = step.take();
-    const TimeNs took = std::max<TimeNs>(1, clock.now());
-    fields.update({{"bytes", step.bytes()}, {"took_ns", took}});
-    for (const auto& [node, after] : counters())
-      if (nlohmann::json use = use_between(before[node], after); !use.is_null()) {
-        use["node"] = node;
-        fields["nodes"].push_back(std::move(use));
-      }
-    const double rate = static_cast<double>(step.bytes()) / static_cast<double>(took);
-    const bool fell_behind = clients >= kLeastClients && rate < kLeastGain * best_bytes_per_ns;
-    best_bytes_per_ns = std::max(best_bytes_per_ns, rate);
-    clients *= 2;
-    if (fell_behind)
-      fields["end"] = kinds::kRampFellBehind;
-    else if (clients > ramp.clients_max || std::cmp_greater(clients, files_max()))
-      fields["end"] = kinds::kRampKeptUp;
-    return taken;
-  }
+  Status measure(nlohmann::json& fields);
 };
+
+class RampStep {
+ public:
+  explicit RampStep(const Ramp& ramp) : ramp_(ramp) {}
+
+  Status take() {
+    Threads threads;
+    for (std::uint64_t i = 0; i < clients_; ++i) threads.start([this] { work(); });
+    if (ramp_.uploads) keep_flushing();
+    threads.stop();
+    return status_;
+  }
+  std::uint64_t bytes() const { return (ramp_.uploads ? flushed_ : answered_) * size_bytes_; }
+
+ private:
+  void work() {
+    std::unique_lock lock(mutex_);
+    while (true) {
+      changed_.wait(lock, [this] {
+        return !ramp_.uploads || !status_ || begun_ - flushed_ < ramp_.unflushed_max();
+      });
+      if (!status_ || until_.expired() || begun_ >= ramp_.files_max()) break;
+      const std::string name = std::to_string(begun_++);
+      lock.unlock();
+      const Status done =
+          ramp_.uploads
+              ? ramp_.files.upload(name, size_bytes_, HttpConnection::kept, answer_deadline())
+              : ramp_.files.download(kFileToDownload, size_bytes_, answer_deadline());
+      lock.lock();
+      if (done) ++answered_;
+      note(done);
+    }
+    ++ended_;
+    changed_.notify_all();
+  }
+
+  // Each flush costs the server processor time, so it waits for a file of each client until the step ends.
+  bool is_flush_due() const {
+    return ended_ == clients_ || answered_ - flushed_ >= (ended_ == 0 ? clients_ : 1);
+  }
+
+  void keep_flushing() {
+    std::unique_lock lock(mutex_);
+    while (true) {
+      changed_.wait(lock, [this] { return is_flush_due(); });
+      if (!status_ || answered_ == flushed_) return;
+      const std::uint64_t covered = answered_;
+      lock.unlock();
+      const Status done = ramp_.files.flush(Copies::connected, answer_deadline());
+      lock.lock();
+      if (done) flushed_ = covered;
+      note(done);
+    }
+  }
+
+  void note(const Status& done) {
+    if (status_) status_ = done;
+    changed_.notify_all();
+  }
+
+  const Ramp& ramp_;
+  const std::uint64_t clients_ = static_cast<std::uint64_t>(ramp_.clients);
+  const std::uint64_t size_bytes_ = ramp_.ramp.size_bytes;
+  const Deadline until_ = Deadline::after(ramp_.ramp.step);
+  Mutex mutex_;
+  Condition changed_;
+  Status status_;  // the first failure
+  std::uint64_t begun_ = 0;
+  std::uint64_t answered_ = 0;
+  std::uint64_t flushed_ = 0;
+  std::uint64_t ended_ = 0;
+};
+
+Status Ramp::measure(nlohmann::json& fields) {
+  ERNSTFALL_CHECK(prepare());
+  auto before = counters();
+  const RunClock clock;
+  RampStep step(*this);
+  Status taken = step.take();
+  const TimeNs took = std::max<TimeNs>(1, clock.now());
+  fields.update({{"bytes", step.bytes()}, {"took_ns", took}});
+  for (const auto& [node, after] : counters())
+    if (nlohmann::json use = use_between(before[node], after); !use.is_null()) {
+      use["node"] = node;
+      fields["nodes"].push_back(std::move(use));
+    }
+  const double rate = static_cast<double>(step.bytes()) / static_cast<double>(took);
+  const bool fell_behind = clients >= kLeastClients && rate < kLeastGain * best_bytes_per_ns;
+  best_bytes_per_ns = std::max(best_bytes_per_ns, rate);
+  clients *= 2;
+  if (fell_behind)
+    fields["end"] = kinds::kRampFellBehind;
+  else if (clients > ramp.clients_max || std::cmp_greater(clients, files_max()))
+    fields["end"] = kinds::kRampKeptUp;
+  return taken;
+}
 
 }  // namespace
 

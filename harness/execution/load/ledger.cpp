@@ -1,11 +1,10 @@
 // ledger: a schedule that sends writes, a book that records them, and the audit that reads them back.
 #include "harness/execution/load/ledger.h"
 
-#include <cmath>
-
 #include "harness/execution/load/ledger_audit.h"
 #include "harness/execution/load/ledger_book.h"
 #include "probes/http_judgement.h"
+#include "probes/probe.h"
 #include "probes/restraint.h"
 #include "probes/schedule.h"
 #include "probes/service_folder.h"
@@ -36,8 +35,8 @@ Status check_spec(const LoadSpec& spec) {
 class WebdavLedger final : public Ledger {
  public:
   WebdavLedger(HistoryWriter& history, HttpEngine& http, const Cluster& cluster, std::string run_id,
-               std::string writer, const LoadSpec& spec, SourceId source, Nanos period,
-               HttpRequest request, ServiceTurn turn)
+               std::string writer, const LoadSpec& spec, SourceId source, HttpRequest request,
+               ServiceTurn turn)
       : history_(history),
         http_(http),
         service_(*cluster.service),
@@ -50,23 +49,19 @@ class WebdavLedger final : public Ledger {
         patience_(cluster.scaled(LedgerAudit::kPatience)),
         book_(std::make_shared<LedgerBook>(
             history, source, most_in_flight(spec.timeout, spec.rate_hz, kMaxWritesInFlight))),
-        restraint_(std::make_shared<Restraint>(period, spec.timeout)),
+        restraint_(std::make_shared<Restraint>(period_of(spec.rate_hz), spec.timeout)),
         turn_(std::move(turn)) {}
-  WebdavLedger(const WebdavLedger&) = delete;
-  WebdavLedger& operator=(const WebdavLedger&) = delete;
   ~WebdavLedger() override {
     schedule_.stop();
     (void)book_->close();
   }
 
-  Status begin(Nanos period) {
+  Status begin() {
     ERNSTFALL_CHECK(book_->start());
-    std::vector<ScheduledTask> tasks;
-    tasks.push_back({period, [this](TimeNs slot) { write(slot); },
-                     [this](TimeNs slot, TimeNs) {
-                       book_->missed(slot, "this machine was late by more than a period");
-                     }});
-    ERNSTFALL_TRY(schedule_, start_schedule(history_.clock(), std::move(tasks)));
+    const ScheduledTask writes{
+        period_of(spec_.rate_hz), [this](TimeNs slot) { write(slot); },
+        [this](TimeNs slot, TimeNs) { miss(slot, "this machine was late by more than a period"); }};
+    ERNSTFALL_TRY(schedule_, start_schedule(history_.clock(), {writes}));
     return {};
   }
 
@@ -108,19 +103,17 @@ class WebdavLedger final : public Ledger {
     return request;
   }
 
-  void forget(TimeNs slot) {
+  void miss(TimeNs slot, std::string_view why) {
     restraint_->forget(slot);
     turn_.forget(slot);
+    record_unsent(history_, source_, slot, Outcome::missed, why);
   }
 
   void write(TimeNs slot) {
     if (!turn_.take(slot)) return;
     if (!restraint_->may_ask(slot, turn_.longest_pause())) return turn_.forget(slot);
     const auto seq = book_->begin();
-    if (!seq) {
-      forget(slot);
-      return book_->missed(slot, seq.error().what);
-    }
+    if (!seq) return miss(slot, seq.error().what);
     HttpRequest put = request_for("PUT", *seq);
     put.body = body_of(*seq);
     put.timeout = spec_.timeout;
@@ -133,10 +126,9 @@ class WebdavLedger final : public Ledger {
                     elide(response.error, kMaxDetailBytes));
         });
     if (sent) return;
-    forget(slot);
     constexpr std::string_view kFull = "too many HTTP requests are in flight";
     book_->end(*seq, LedgerStep::refused, history_.clock().now(), 0, std::string(kFull));
-    book_->missed(slot, kFull);
+    miss(slot, kFull);
   }
 
   HistoryWriter& history_;
@@ -174,16 +166,12 @@ Result<std::unique_ptr<Ledger>> Ledger::start(HistoryWriter& history, HttpEngine
   ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "PUT", ""));
   ERNSTFALL_CHECK(make_service_folder(http, *cluster.service, run_id,
                                       retry_limits(cluster, spec.timeout), stop));
-  Source described;
-  described.name = writer;
-  described.kind = std::string(kLedgerWebdav.name);
-  described.period_ns = std::llround(1e9 / spec.rate_hz);
-  described.timeout_ns = spec.timeout.count();
-  const Nanos period(described.period_ns);
-  ERNSTFALL_TRY(const SourceId source, history.define_source(std::move(described)));
+  ERNSTFALL_TRY(const SourceId source,
+                history.define_source({0, writer, std::string(kLedgerWebdav.name), "",
+                                       period_of(spec.rate_hz).count(), spec.timeout.count()}));
   auto ledger = std::make_unique<WebdavLedger>(history, http, cluster, run_id, writer, spec, source,
-                                               period, std::move(request), std::move(turn));
-  ERNSTFALL_CHECK(ledger->begin(period));
+                                               std::move(request), std::move(turn));
+  ERNSTFALL_CHECK(ledger->begin());
   return ledger;
 }
 

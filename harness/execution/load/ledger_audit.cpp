@@ -218,7 +218,6 @@ class Audit {
       case AuditAnswer::found:
         readable_ = item.entry.seq;
         newest_found_ = std::max(newest_found_, readable_);
-        item.settled = true;
         return record(item, LedgerStep::found, response.ended, "");
       case AuditAnswer::lost:
         return accuse(index, LedgerStep::lost, response.ended, "");
@@ -234,11 +233,10 @@ class Audit {
         // A file that is late may wait for a disk that hangs, while the control comes from a cache.
         if (response.our_fault || response.timed_out || response.status == kGatewayTimeout) break;
         evidence_.refused(index);
-        if (is_unreadable(index)) return settle_unreadable(item);
+        if (is_unreadable(index)) return record_unreadable(item);
         break;
       case AuditAnswer::processing:
         if (!is_passed_over(item, response.ended)) break;
-        item.settled = true;
         return record_stuck(item, response.ended);
     }
     ask_later(index, pause_of(item));
@@ -262,8 +260,7 @@ class Audit {
     return evidence_.is_enough_against(index) && now - *item.bad_since >= plan_.patience;
   }
 
-  void settle_unreadable(Item& item) {
-    item.settled = true;
+  void record_unreadable(Item& item) {
     record(item, LedgerStep::unreadable, plan_.history.clock().now(),
            fmt::format("asked {} times, while others were read", item.attempts));
   }
@@ -273,7 +270,6 @@ class Audit {
   void accuse(std::size_t index, LedgerStep step, TimeNs at, std::string detail) {
     Item& item = items_[index];
     if (item.accused && controls_read_ > *item.accused) {
-      item.settled = true;
       return record(item, step, at, std::move(detail));
     }
     if (!item.accused) item.accused = controls_read_;
@@ -295,6 +291,7 @@ class Audit {
   }
 
   void record(Item& item, LedgerStep step, TimeNs at, std::string detail) {
+    item.settled = true;
     const auto appended = plan_.history.append(
         LedgerRecord{plan_.source, item.entry.seq, step, at, item.last_code, std::move(detail)});
     if (appended)
@@ -342,7 +339,7 @@ class Audit {
                item.broken >= LedgerAudit::kMinBrokenAnswers)
         record(item, LedgerStep::unreadable, now, fmt::format("asked {} times", item.attempts));
       else if (!item.settled && item.last == AuditAnswer::away && is_unreadable(i))
-        settle_unreadable(item);
+        record_unreadable(item);
       acknowledged += item.entry.acknowledged ? 1 : 0;
       silent += item.entry.acknowledged && !item.recorded ? 1 : 0;
     }

@@ -17,10 +17,8 @@ LedgerStep step_of_answer(const HttpResponse& response) {
 
 Status LedgerBook::append(const LedgerRecord& record) {
   auto appended = history_.append(record);
-  if (!appended) {
-    const std::lock_guard lock(mutex_);
-    if (!error_) error_ = appended.error();
-  }
+  const std::lock_guard lock(mutex_);
+  if (recorded_) recorded_ = appended;
   return appended;
 }
 
@@ -53,16 +51,10 @@ void LedgerBook::end(std::uint64_t seq, LedgerStep step, TimeNs at, std::int32_t
   open_.end();
 }
 
-void LedgerBook::missed(TimeNs slot, std::string_view why) {
-  const TimeNs now = history_.clock().now();
-  (void)history_.append(Sample{source_, slot, now, now, Outcome::missed, 0, std::string(why)});
-}
-
 Status LedgerBook::close() {
   ERNSTFALL_CHECK(sync_.stop());
   const std::lock_guard lock(mutex_);
-  if (error_) return tl::unexpected(*error_);
-  return {};
+  return recorded_;
 }
 
 std::vector<LedgerBook::Entry> LedgerBook::entries_to_audit() const {

@@ -2,7 +2,6 @@
 // from it. Thread-safe, and outlives its ledger as long as answers may come.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,8 +27,6 @@ class LedgerBook {
   // Errc::io: the history takes no more, and a write that is not recorded must not be sent.
   Result<std::uint64_t> begin();
   void end(std::uint64_t seq, LedgerStep step, TimeNs at, std::int32_t code, std::string detail);
-  // A slot without a write.
-  void missed(TimeNs slot, std::string_view why);
 
   // False when the deadline passed first.
   bool wait_until_idle(Deadline deadline) { return open_.wait_for_all(deadline.time()); }
@@ -54,7 +51,7 @@ class LedgerBook {
   mutable Mutex mutex_;
   std::vector<LedgerStep> steps_;    // index = seq
   std::vector<TimeNs> answered_at_;  // likewise
-  std::optional<Error> error_;
+  Status recorded_;                  // the first failure
 };
 
 }  // namespace ernstfall

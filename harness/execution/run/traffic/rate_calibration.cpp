@@ -9,6 +9,7 @@
 #include "harness/execution/faults/fault.h"
 #include "harness/execution/load/ledger.h"
 #include "harness/execution/run/traffic/traffic.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/threads.h"
 #include "harness/foundation/core/units.h"
@@ -39,8 +40,6 @@ class TrialHistory final : public HistoryWriter {
   Result<SourceId> define_source(Source source) override {
     const std::lock_guard lock(mutex_);
     sources_.push_back(std::move(source));
-    seen_.quickest.resize(sources_.size());
-    seen_.first.resize(sources_.size());
     return kFirstTrialSource + static_cast<SourceId>(sources_.size()) - 1;
   }
   Status append(const Event&) override { return {}; }
@@ -152,41 +151,22 @@ class TrialHistory final : public HistoryWriter {
 };
 
 // A ledger's load on the service, without the records.
-class LedgerQuestion final : public HttpProbe {
- public:
-  static Result<std::unique_ptr<Probe>> make(const ProbeContext& context, const LoadSpec& load,
-                                             const std::string& name) {
-    ERNSTFALL_TRY(const ServiceConfig* const service, service_of(context.cluster, load.load));
-    ERNSTFALL_TRY(HttpRequest put, webdav_request(*service, "PUT", run_folder(context.run_id)));
-    ProbeSpec spec;
-    spec.probe = load.load;
-    spec.id = name;
-    spec.rate_hz = load.rate_hz;
-    spec.timeout = load.timeout;
-    ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, nullptr));
-    return std::unique_ptr<Probe>(
-        new LedgerQuestion(context, source, spec, std::move(put), load.size_bytes));
-  }
-
-  Status start() override { return make_folder(); }
-  void fire(TimeNs scheduled) override {
-    const std::string name = fmt::format("rate{}", source());
-    HttpRequest put = put_;
-    put.url = webdav_url(service_,
-                         fmt::format("{}/{}-{}", run_folder(context_.run_id), name, ++written_));
-    put.body = ledger_body(context_.run_id, name, written_, size_bytes_);
-    ask(scheduled, std::move(put), judge_stored);
-  }
-
- private:
-  LedgerQuestion(const ProbeContext& context, SourceId source, const ProbeSpec& spec,
-                 HttpRequest put, std::uint64_t size_bytes)
-      : HttpProbe(context, source, spec), put_(std::move(put)), size_bytes_(size_bytes) {}
-
-  const HttpRequest put_;
-  const std::uint64_t size_bytes_;
-  std::uint64_t written_ = 0;
-};
+Result<std::unique_ptr<Probe>> make_ledger_probe(const ProbeContext& context, const LoadSpec& load,
+                                                 const std::string& id) {
+  ERNSTFALL_TRY(const ServiceConfig* const service, service_of(context.cluster, load.load));
+  ERNSTFALL_TRY(const HttpRequest to_folder,
+                webdav_request(*service, "PUT", run_folder(context.run_id) + "/"));
+  const ProbeSpec spec{load.load, id, "", load.rate_hz, load.timeout, {}};
+  ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, nullptr));
+  const auto slot = [to_folder, run_id = context.run_id, writer = fmt::format("rate{}", source),
+                     size_bytes = load.size_bytes, written = std::uint64_t{0}]() mutable {
+    HttpRequest put = to_folder;
+    put.url += fmt::format("{}-{}", writer, ++written);
+    put.body = ledger_body(run_id, writer, written, size_bytes);
+    return SlotRequests{std::move(put), judge_stored};
+  };
+  return make_http_probe(context, source, spec, {.needs_folder = true, .slot = slot});
+}
 
 bool asks_service(const ProbeSpec& spec) {
   const ProbeType* type = find_probe(spec.probe);
@@ -201,8 +181,6 @@ class LiveTrial final : public ServiceTrial {
  public:
   LiveTrial(const Cluster& cluster, const std::string& run_id, const RunClock& clock)
       : cluster_(cluster), run_id_(run_id), history_(clock) {}
-  LiveTrial(const LiveTrial&) = delete;
-  LiveTrial& operator=(const LiveTrial&) = delete;
   ~LiveTrial() override {
     if (http_) http_->cancel_all();
     for (std::size_t i = 0; i < started_; ++i) probes_[i]->stop();
@@ -218,6 +196,8 @@ class LiveTrial final : public ServiceTrial {
         *http_,   *reach_,  [](std::string_view) -> Remote* { return nullptr; },
         stop,     say,      false};
     const std::vector<ServiceQuestion> questions = service_questions(scenario);
+    rates_hz_ = pluck(questions, &ServiceQuestion::rate_hz);
+    least_hz_.resize(questions.size());
     for (const ProbeSpec& spec : scenario.probes) {
       if (!asks_service(spec)) continue;
       const ProbeType& type = *find_probe(spec.probe);
@@ -226,13 +206,12 @@ class LiveTrial final : public ServiceTrial {
       one.rate_hz = questions[probes_.size()].rate_hz;
       if (one.timeout <= Nanos::zero()) one.timeout = type.default_timeout;
       ERNSTFALL_TRY(auto probe, type.make(context, one, nullptr));
-      add(std::move(probe), one.rate_hz);
+      probes_.push_back(std::move(probe));
     }
     for (const LoadSpec& load : scenario.loads) {
       if (!asks_service(load)) continue;
-      ERNSTFALL_TRY(auto probe,
-                    LedgerQuestion::make(context, load, questions[probes_.size()].source));
-      add(std::move(probe), load.rate_hz);
+      ERNSTFALL_TRY(auto probe, make_ledger_probe(context, load, questions[probes_.size()].source));
+      probes_.push_back(std::move(probe));
     }
     for (const auto& probe : probes_) {
       ++started_;
@@ -270,7 +249,7 @@ class LiveTrial final : public ServiceTrial {
     history_.begin(latest, lasts);
     std::vector<ScheduledTask> tasks;
     for (std::size_t i = 0; i < probes_.size(); ++i)
-      tasks.push_back({Nanos(std::llround(1e9 / std::max(rates_hz_[i] * share, least_hz_[i]))),
+      tasks.push_back({period_of(std::max(rates_hz_[i] * share, least_hz_[i])),
                        [this, i, &stop](TimeNs slot) { fire(i, slot, stop); },
                        [](TimeNs, TimeNs) {}});
     ERNSTFALL_TRY(Thread schedule, start_schedule(history_.clock(), std::move(tasks)));
@@ -282,11 +261,6 @@ class LiveTrial final : public ServiceTrial {
   }
 
  private:
-  void add(std::unique_ptr<Probe> probe, double rate_hz) {
-    probes_.push_back(std::move(probe));
-    rates_hz_.push_back(rate_hz);
-    least_hz_.push_back(0);
-  }
   static Status go_on(const std::stop_token& stop) {
     if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while the rates were fitted");
     return {};

@@ -2,7 +2,6 @@
 #include "harness/execution/run/traffic/traffic.h"
 
 #include <algorithm>
-#include <cmath>
 #include <vector>
 
 #include "harness/execution/faults/fault.h"
@@ -49,7 +48,7 @@ Status Traffic::begin(const Scenario& scenario, const std::stop_token& stop, con
       ERNSTFALL_CHECK(begin_canary(spec, i, stop));
       continue;
     }
-    const Nanos period(spec.rate_hz > 0 ? std::llround(1e9 / spec.rate_hz) : 0);
+    const Nanos period = spec.rate_hz > 0 ? period_of(spec.rate_hz) : Nanos();
     ERNSTFALL_TRY(auto ledger, Ledger::start(board_, *http_, nodes_.cluster(), run_id_,
                                              writer_name(spec, i), spec, stop, turn_every(period)));
     ledgers_.push_back(std::move(ledger));

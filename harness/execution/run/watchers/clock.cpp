@@ -45,25 +45,22 @@ void ClockWatch::ask(const std::string& node, Asked& asked, const std::string& w
   asked.busy = true;
   lock.unlock();
   const RunClock& clock = history_.clock();
-  nlohmann::json text{{"node", node}, {"why", why}};
   const TimeNs began = clock.now();
-  std::string_view kind = kinds::kClockAnswer;
   const auto reading = asked.reader->ask_best(kQuestions, deadline, stop);
   lock.lock();
   asked.busy = false;
   lock.unlock();
   wake_.notify_all();
-  if (reading) {
-    text["asked_ns"] = clock.at(reading->asked);
-    text["answered_ns"] = clock.at(reading->answered);
-    text["node_ns"] = reading->node_ns;
-  } else {
-    if (reading.error().code == Errc::cancelled) return;
-    kind = kinds::kClockSilent;
-    text["asked_ns"] = began;
-    text["why"] = reading.error().what;
-  }
-  (void)history_.record(source_, kind, text);
+  if (reading)
+    (void)history_.record(source_, kinds::kClockAnswer,
+                          {{"node", node},
+                           {"why", why},
+                           {"asked_ns", clock.at(reading->asked)},
+                           {"answered_ns", clock.at(reading->answered)},
+                           {"node_ns", reading->node_ns}});
+  else if (reading.error().code != Errc::cancelled)
+    (void)history_.record(source_, kinds::kClockSilent,
+                          {{"node", node}, {"why", reading.error().what}, {"asked_ns", began}});
 }
 
 void ClockWatch::watch(const std::string& node, Asked& asked, const std::stop_token& stop) {

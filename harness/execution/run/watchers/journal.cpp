@@ -53,6 +53,38 @@ std::map<std::string, std::int64_t> last_journal_line(const NodeSet& nodes, cons
   return {{json_text_at(entry, {"_BOOT_ID"}), *at}};
 }
 
+// One node's journal, over all its streams.
+struct JournalReader {
+  // Time of the last line per boot, to skip lines replayed after a lost stream.
+  std::map<std::string, std::int64_t> heard;
+  std::map<std::string, std::int64_t> before;  // as it was when this stream began
+  std::size_t lines = 0;
+
+  // `line` is of `journalctl -o json`. None: it is known, or not about a unit, a mount, DRBD or a pod.
+  std::optional<Event> take(const std::string& line) {
+    const json entry = json::parse(line, nullptr, false);
+    const auto realtime = parse_number<std::int64_t>(json_text_at(entry, {"__REALTIME_TIMESTAMP"}));
+    const auto monotonic =
+        parse_number<std::int64_t>(json_text_at(entry, {"__MONOTONIC_TIMESTAMP"}));
+    const std::string boot = json_text_at(entry, {"_BOOT_ID"});
+    const std::string message = json_text_at(entry, {"MESSAGE"});
+    const std::string unit = json_text_at(entry, {"UNIT"});
+    const bool kernel = json_text_at(entry, {"_TRANSPORT"}) == "kernel";
+    if (!realtime || !monotonic || !tells(message, unit, kernel)) return std::nullopt;
+    if (before.contains(boot) && *monotonic <= before[boot]) return std::nullopt;
+    heard[boot] = *monotonic;
+    ++lines;
+    return Event{0, 0, std::string(kinds::kJournalLine),
+                 dump_json({{"realtime_us", *realtime},
+                            {"monotonic_us", *monotonic},
+                            {"boot", boot},
+                            {"id", json_text_at(entry, {"MESSAGE_ID"})},
+                            {"unit", unit},
+                            {"kernel", kernel},
+                            {"message", elide(message, kMaxMessage)}})};
+  }
+};
+
 }  // namespace
 
 std::vector<std::string> journal_nodes(const Cluster& cluster, const Scenario& scenario) {
@@ -90,34 +122,9 @@ Argv journal_command(bool kubernetes, bool again) {
   return argv;
 }
 
-std::optional<std::string> take_journal_line(std::string_view line) {
-  const json entry = json::parse(line, nullptr, false);
-  if (!entry.is_object()) return std::nullopt;
-  const auto realtime = parse_number<std::int64_t>(json_text_at(entry, {"__REALTIME_TIMESTAMP"}));
-  const auto monotonic = parse_number<std::int64_t>(json_text_at(entry, {"__MONOTONIC_TIMESTAMP"}));
-  if (!realtime || !monotonic) return std::nullopt;
-  const std::string message = json_text_at(entry, {"MESSAGE"});
-  const std::string unit = json_text_at(entry, {"UNIT"});
-  const bool kernel = json_text_at(entry, {"_TRANSPORT"}) == "kernel";
-  if (!tells(message, unit, kernel)) return std::nullopt;
-  return dump_json({{"realtime_us", *realtime},
-                    {"monotonic_us", *monotonic},
-                    {"boot", json_text_at(entry, {"_BOOT_ID"})},
-                    {"id", json_text_at(entry, {"MESSAGE_ID"})},
-                    {"unit", unit},
-                    {"kernel", kernel},
-                    {"message", elide(message, kMaxMessage)}});
-}
-
 Status watch_journal(Threads& threads, const NodeSet& nodes, HistoryWriter& history,
                      const std::string& node, bool kubernetes, const std::stop_token& stop) {
-  struct Position {
-    // Time of the last line per boot, to skip lines replayed after a lost stream.
-    std::map<std::string, std::int64_t> heard;
-    std::map<std::string, std::int64_t> before;  // as it was when this stream began
-    std::size_t lines = 0;
-  };
-  const auto read = std::make_shared<Position>();
+  const auto read = std::make_shared<JournalReader>();
   // A replay must not bring mounts and starts from before the run, which would look like a recovery.
   read->heard = last_journal_line(nodes, node, stop);
   Followed journal{.opened = kinds::kJournalOpen, .closed = kinds::kJournalClosed};
@@ -125,17 +132,7 @@ Status watch_journal(Threads& threads, const NodeSet& nodes, HistoryWriter& hist
     read->before = read->heard;
     return RemoteCommand{.argv = journal_command(kubernetes, again)};
   };
-  journal.take = [read](const std::string& line) -> std::optional<Event> {
-    const auto taken = take_journal_line(line);
-    if (!taken) return std::nullopt;
-    const json fields = json::parse(*taken);
-    const std::string boot = fields["boot"].get<std::string>();
-    const auto at = fields["monotonic_us"].get<std::int64_t>();
-    if (read->before.contains(boot) && at <= read->before[boot]) return std::nullopt;
-    read->heard[boot] = at;
-    ++read->lines;
-    return Event{0, 0, std::string(kinds::kJournalLine), *taken};
-  };
+  journal.take = std::bind_front(&JournalReader::take, read);
   journal.enough = [read] {
     return read->lines < kMaxLines ? std::string() : "more lines than are kept of one node";
   };

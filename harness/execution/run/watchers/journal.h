@@ -6,9 +6,7 @@
 // node_time places it on our axis.
 #pragma once
 
-#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "harness/execution/inject/executor.h"
@@ -22,9 +20,6 @@ namespace ernstfall {
 std::vector<std::string> journal_nodes(const Cluster& cluster, const Scenario& scenario);
 // After a lost stream, this boot's missed lines come first.
 Argv journal_command(bool kubernetes, bool again);
-// A line of `journalctl -o json` as kinds::kJournalLine; nullopt: not about a unit, a mount, DRBD
-// or a pod, and not recorded.
-std::optional<std::string> take_journal_line(std::string_view line);
 
 // `kubernetes`: it runs on the node, and its log is followed too.
 Status watch_journal(Threads& threads, const NodeSet& nodes, HistoryWriter& history,

@@ -29,10 +29,6 @@ Result<std::optional<double>> worst_of(const Json& data, const MetricCondition& 
   return worst;
 }
 
-std::string limit_in_words(const MetricCondition& condition) {
-  return fmt::format("{} {}", condition.above ? "above" : "below", condition.limit);
-}
-
 }  // namespace
 
 Result<std::optional<double>> ask_metric(HttpEngine& http, const PrometheusConfig& prometheus,
@@ -57,49 +53,43 @@ Status check_metric(const World& world, const PrometheusConfig& prometheus,
 Result<std::unique_ptr<MetricWatch>> MetricWatch::start(
     const World& world, const PrometheusConfig& prometheus, const MetricCondition& condition,
     HistoryWriter& history, SourceId run_source, Progress& progress, Nanos period, Nanos longest) {
-  std::unique_ptr<MetricWatch> watch(
-      new MetricWatch(prometheus, condition, history, run_source, progress, longest));
+  auto watch = std::make_unique<MetricWatch>();
   ERNSTFALL_TRY(watch->http_, world.http(history.clock()));
-  watch->thread_ = Thread([self = watch.get(), period](const std::stop_token& stop) {
+  const auto tell = [&history, &progress, run_source](bool is_known, const std::string& why) {
+    (void)history.record(run_source, kinds::kMetric, {{"known", is_known}, {"why", why}});
+    if (is_known)
+      progress.note("the stop condition \"metric\" has a value again");
+    else
+      progress.warn("the stop condition \"metric\" is blind, and the run goes on: " + why);
+  };
+  watch->thread_ = Thread([=, &history, self = watch.get()](const std::stop_token& stop) {
+    bool was_known = true;
     do {
-      self->ask(stop);
+      const TimeNs asked = history.clock().now();
+      const auto answer = ask_metric(*self->http_, prometheus, condition, stop, longest);
+      if (stop.stop_requested()) return;
+      const std::optional<double> value = answer.value_or(std::nullopt);
+      self->take(condition, asked, value);
+      const std::string why = !answer ? to_string(answer.error())
+                              : value ? ""
+                                      : "Prometheus has no data for it now";
+      if (std::exchange(was_known, value.has_value()) != value.has_value()) tell(was_known, why);
     } while (sleep_until(Deadline::after(period), stop));
   });
   return watch;
 }
 
-void MetricWatch::ask(const std::stop_token& stop) {
-  const TimeNs asked = history_.clock().now();
-  const auto value = ask_metric(*http_, prometheus_, condition_, stop, longest_);
-  if (stop.stop_requested()) return;
-  if (!value)
-    take(asked, std::nullopt, to_string(value.error()));
-  else
-    take(asked, *value, *value ? "" : "Prometheus has no data for it now");
-}
-
-void MetricWatch::take(TimeNs asked, std::optional<double> value, const std::string& why) {
-  bool changed = false;
-  {
-    const std::lock_guard lock(mutex_);
-    changed = value.has_value() != known_;
-    known_ = value.has_value();
-    const bool wrong =
-        value && (condition_.above ? *value > condition_.limit : *value < condition_.limit);
-    if (!wrong) wrong_since_.reset();
-    if (wrong && !wrong_since_) wrong_since_ = asked;
-    trouble_.clear();
-    if (wrong && Nanos(asked - *wrong_since_) >= condition_.lasts)
-      trouble_ = fmt::format("metric: {} is {}, {} for {}", condition_.query, *value,
-                             limit_in_words(condition_), format_duration(condition_.lasts));
-  }
-  if (!changed) return;
-  const Json text{{"known", value.has_value()}, {"why", why}};
-  (void)history_.record(run_source_, kinds::kMetric, text);
-  if (value)
-    progress_.note("the stop condition \"metric\" has a value again");
-  else
-    progress_.warn("the stop condition \"metric\" is blind, and the run goes on: " + why);
+void MetricWatch::take(const MetricCondition& condition, TimeNs asked,
+                       std::optional<double> value) {
+  const std::lock_guard lock(mutex_);
+  trouble_.clear();
+  if (!value || !(condition.above ? *value > condition.limit : *value < condition.limit))
+    return wrong_since_.reset();
+  if (!wrong_since_) wrong_since_ = asked;
+  if (Nanos(asked - *wrong_since_) >= condition.lasts)
+    trouble_ = fmt::format("metric: {} is {}, {} {} for {}", condition.query, *value,
+                           condition.above ? "above" : "below", condition.limit,
+                           format_duration(condition.lasts));
 }
 
 std::string MetricWatch::trouble() const {

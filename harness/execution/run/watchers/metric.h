@@ -43,26 +43,10 @@ class MetricWatch {
   std::string trouble() const;
 
  private:
-  MetricWatch(PrometheusConfig prometheus, MetricCondition condition, HistoryWriter& history,
-              SourceId run_source, Progress& progress, Nanos longest)
-      : prometheus_(std::move(prometheus)),
-        condition_(std::move(condition)),
-        history_(history),
-        run_source_(run_source),
-        progress_(progress),
-        longest_(longest) {}
-  void ask(const std::stop_token& stop);
-  void take(TimeNs asked, std::optional<double> value, const std::string& why);
+  void take(const MetricCondition& condition, TimeNs asked, std::optional<double> value);
 
-  const PrometheusConfig prometheus_;
-  const MetricCondition condition_;
-  HistoryWriter& history_;
-  const SourceId run_source_;
-  Progress& progress_;
-  const Nanos longest_;  // for one answer
   std::unique_ptr<HttpEngine> http_;
   mutable Mutex mutex_;
-  bool known_ = true;
   std::optional<TimeNs> wrong_since_;
   std::string trouble_;
   Thread thread_;  // last, so destroyed first
