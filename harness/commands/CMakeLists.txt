@@ -3,7 +3,7 @@ ernstfall_module(commands ernstfall_analysis ernstfall_verdict ernstfall_cluster
                  ernstfall_check ernstfall_notify ernstfall_probes ernstfall_process ernstfall_remedy ernstfall_remote
                  ernstfall_rehearsal ernstfall_reports ernstfall_run ernstfall_scenario ernstfall_suite ernstfall_twin ernstfall_path
                  ernstfall_facts ernstfall_kubernetes)
-ernstfall_embed(commands plan/journals.sh setup/hardening.sh setup/volume_bytes.sh plan/ports.sh)
+ernstfall_embed(commands plan/journals.sh setup/volume_bytes.sh plan/ports.sh)
 
 add_subdirectory(launch)
 add_subdirectory(cli)

@@ -50,7 +50,7 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::optional<
       trial_(std::move(trial)),
       standby_(planned.plans.front().node),
       token_(planned.plans.front().dead_man->token),
-      primary_(primary_in(run.plan.state)),
+      primary_(run.plan.state.primary()),
       may_copy_(planned.keeps_replicating || may_detach_disk(run)),
       stop_(std::move(stop)),
       deadline_(run.within(step_.hold)) {
