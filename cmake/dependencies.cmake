@@ -20,4 +20,4 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(libssh2 REQUIRED IMPORTED_TARGET libssh2)  # libssh2-1-dev
 pkg_check_modules(libutf8proc REQUIRED IMPORTED_TARGET libutf8proc)  # libutf8proc-dev
 pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)  # libpugixml-dev
-pkg_check_modules(sqlite3 REQUIRED IMPORTED_TARGET sqlite3)  # libsqlite3-dev
+pkg_check_modules(sqlite3 REQUIRED IMPORTED_TARGET sqlite3>=3.32)  # libsqlite3-dev

@@ -47,3 +47,20 @@ endfunction()
 
 ernstfall_precompile(precompiled_libraries ${CMAKE_CURRENT_LIST_DIR}/precompiled.h
                      fmt::fmt tl::expected nlohmann_json::nlohmann_json Threads::Threads)
+
+if(CMAKE_BUILD_TYPE STREQUAL "Quick")
+  add_library(optimised_templates OBJECT ${CMAKE_CURRENT_LIST_DIR}/optimised_templates.cpp)
+  target_compile_options(optimised_templates PRIVATE -O1)
+  target_link_libraries(optimised_templates PRIVATE nlohmann_json::nlohmann_json)
+endif()
+
+# ernstfall_use_optimised_templates(TARGET PRIVATE|INTERFACE): see optimised_templates.cpp.
+function(ernstfall_use_optimised_templates target scope)
+  if(TARGET optimised_templates)
+    # As a link option it comes before every other object.
+    target_link_options(${target} ${scope} $<TARGET_OBJECTS:optimised_templates>)
+    set_target_properties(${target} PROPERTIES LINK_DEPENDS $<TARGET_OBJECTS:optimised_templates>
+                          INTERFACE_LINK_DEPENDS $<TARGET_OBJECTS:optimised_templates>)
+    add_dependencies(${target} optimised_templates)
+  endif()
+endfunction()

@@ -18,15 +18,7 @@ add_library(unit_test_main OBJECT main.cpp)
 target_link_libraries(unit_test_main PUBLIC ernstfall_options GTest::gmock GTest::gtest rapidcheck)
 ernstfall_use_precompiled(unit_test_main precompiled_test_libraries)
 
-if(CMAKE_BUILD_TYPE STREQUAL "Quick")
-  add_library(optimised_templates OBJECT optimised_templates.cpp)
-  target_compile_options(optimised_templates PRIVATE -O1)
-  target_link_libraries(optimised_templates PRIVATE nlohmann_json::nlohmann_json)
-  # As a link option it comes before every other object.
-  target_link_options(unit_test_main INTERFACE $<TARGET_OBJECTS:optimised_templates>)
-  set_target_properties(unit_test_main PROPERTIES INTERFACE_LINK_DEPENDS $<TARGET_OBJECTS:optimised_templates>)
-  add_dependencies(unit_test_main optimised_templates)
-endif()
+ernstfall_use_optimised_templates(unit_test_main INTERFACE)
 
 # A unity build compiles and links each of these groups of folders once. test_NAME is then a link to the group's program,
 # which picks its tests by the name that it was called with (tests/main.cpp).

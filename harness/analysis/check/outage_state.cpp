@@ -38,7 +38,7 @@ std::optional<Presence> absence_of(const ClusterFacts& facts, const std::string&
 void add_entry(const ClusterFacts& facts, outage::State& state) {
   state.entry = separate_entry_point(facts.cluster);
   // Any status of HTTP shows that the entry point runs, even if SSH fails.
-  if (!facts.service || !facts.service->page)
+  if (!facts.service || (!facts.service->page && facts.service->page.error().code != Errc::busy))
     state.entry_presence = absence_of(facts, state.entry).value_or(Presence::unread);
   const Argv backends = pluck(facts.entry.known_lines("backends"), [](const std::string& line) {
     return line.substr(line.rfind(' ') + 1);

@@ -4,11 +4,13 @@
 #include <algorithm>
 
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 namespace {
 
 constexpr std::size_t kLatestOfEach = 5;
+constexpr std::size_t kRunsForSurvival = 300;
 
 std::optional<Nanos> as_duration(const std::optional<double>& ms) {
   return ms ? std::optional(Nanos(static_cast<std::int64_t>(*ms * 1e6))) : std::nullopt;
@@ -38,14 +40,26 @@ EarlierRuns earlier_runs(const std::vector<RunSummary>& past, const std::string&
   const auto rates = pluck(newest(past, kLatestOfEach, &RunSummary::resync_bits_per_s),
                            &RunSummary::resync_bits_per_s);
   if (!rates.empty()) worst.resync_bits_per_s = std::ranges::min(rates);
-  for (const RunSummary& run : past) {
+  for (const RunSummary& run : past)
     if (!run.product.empty()) worst.product = run.product;
-    // Without its targets, nobody can tell whether today's faults hit the same nodes.
-    if (run.scenario != scenario || run.survived != true || run.targets.empty()) continue;
-    worst.survived_on = run.started_utc.substr(0, 10);
-    worst.survived_targets = run.targets;
-  }
   return worst;
+}
+
+EarlierRuns with_survival(EarlierRuns earlier, const std::vector<RunSummary>& past,
+                          const std::string& scenario, const std::filesystem::path& runs) {
+  std::error_code ec;
+  const std::filesystem::path own = std::filesystem::weakly_canonical(runs, ec);
+  const auto is_own = [&](const RunSummary& run) {
+    return !run.folder.empty() &&
+           is_at_or_below(std::filesystem::weakly_canonical(run.folder, ec), own);
+  };
+  for (const RunSummary* run : newest(past, kRunsForSurvival, is_own)) {
+    if (run->scenario != scenario || run->survived != true) continue;
+    earlier.survived_on = run->started_utc.substr(0, 10);
+    earlier.survived_targets = run->targets;
+    break;
+  }
+  return earlier;
 }
 
 Price estimate_impact(const Scenario& scenario, const Cluster& cluster,

@@ -7,6 +7,10 @@
 namespace ernstfall {
 
 EarlierRuns earlier_runs(const std::vector<RunSummary>& past, const std::string& scenario);
+// Adds when the cluster last survived the scenario. That makes a run hold its fault for longer, so
+// only recent runs count whose folders are still in `runs`.
+EarlierRuns with_survival(EarlierRuns earlier, const std::vector<RunSummary>& past,
+                          const std::string& scenario, const std::filesystem::path& runs);
 // With DRBD's settings as the newest run found them, or else its defaults.
 Price estimate_impact(const Scenario& scenario, const Cluster& cluster,
                       const std::vector<RunSummary>& past);

@@ -38,14 +38,20 @@ const std::vector<std::vector<std::string_view>> kVersions{
      " started TEXT, settings INTEGER REFERENCES settings (id), json TEXT)",
      "INSERT INTO results SELECT name, 'run', '', cluster, started, settings,"
      " json_patch(json_patch(json_object('cluster', cluster, 'scenario', scenario,"
-     "  'started', started, 'duration_s', duration_s, 'verdict', verdict,"
-     "  'counts', json(iif(counts, 'true', 'false')), 'aborted', aborted, 'why', why,"
-     "  'outage_ms', json_object('lower', outage_lower_ms, 'upper', outage_upper_ms,"
-     "   'observed', json(iif(outage_observed, 'true', 'false')),"
-     "   'ended_by_test', outage_ended_by_test_ms),"
-     "  'outage_allowed_ms', outage_allowed_ms, 'lost', lost, 'way_back_ms', way_back_ms,"
-     "  'latency_before_ms', latency_before_ms, 'latency_during_ms', latency_during_ms,"
-     "  'rehearsal', json(rehearsal), 'takeover_ms', takeover_ms, 'accepted', json(accepted.json)),"
+     "  'started', started, 'verdict', verdict, 'aborted', aborted, 'why', why, 'lost', lost,"
+     "  'counts', json(iif(counts, 'true', 'false')),"
+     "  'rehearsal', json(rehearsal), 'accepted', json(accepted.json),"
+     // Only quote() prints every digit of a number.
+     "  'duration_s', json(lower(quote(duration_s))),"
+     "  'outage_allowed_ms', json(lower(quote(outage_allowed_ms))),"
+     "  'way_back_ms', json(lower(quote(way_back_ms))),"
+     "  'takeover_ms', json(lower(quote(takeover_ms))),"
+     "  'latency_before_ms', json(lower(quote(latency_before_ms))),"
+     "  'latency_during_ms', json(lower(quote(latency_during_ms))),"
+     "  'outage_ms', json_object('observed', json(iif(outage_observed, 'true', 'false')),"
+     "   'lower', json(lower(quote(outage_lower_ms))),"
+     "   'upper', json(lower(quote(outage_upper_ms))),"
+     "   'ended_by_test', json(lower(quote(outage_ended_by_test_ms))))),"
      " ifnull(aborted_message, '{}')), ifnull(outages, '{}'))"
      " FROM runs LEFT JOIN accepted USING (name)",
      "INSERT OR REPLACE INTO results SELECT name, 'night', stamp, cluster, started, NULL, json"
@@ -81,8 +87,8 @@ Status make_tables(SqliteFile& file) {
 
 }  // namespace
 
-Result<SqliteFile> open_memory_file(const std::filesystem::path& path) {
-  ERNSTFALL_TRY(SqliteFile file, SqliteFile::open(path));
+Result<SqliteFile> open_memory_file(const std::filesystem::path& path, bool as_copy) {
+  ERNSTFALL_TRY(SqliteFile file, as_copy ? SqliteFile::copy_of(path) : SqliteFile::open(path));
   ERNSTFALL_TRY(const auto checked, file.run("PRAGMA quick_check(1)"));
   if (checked != std::vector<SqlRow>{{"ok"}})
     return fail_at(Errc::corrupt, path.string(), "damaged");

@@ -87,12 +87,12 @@ std::string folder_below(const fs::path& runs, const std::string& name) {
 
 }  // namespace
 
-Result<Memory> Memory::open(const fs::path& runs) {
+Result<Memory> Memory::open(const fs::path& runs, bool dry_run) {
   const fs::path path = runs / kMemoryFile;
   std::error_code ec;
   std::string problem;
-  auto file = open_memory_file(fs::is_directory(runs, ec) ? path : fs::path(":memory:"));
-  if (!file && file.error().code == Errc::corrupt) {
+  auto file = open_memory_file(path, dry_run || !fs::is_directory(runs, ec));
+  if (!file && file.error().code == Errc::corrupt && !dry_run) {
     const fs::path aside = path.string() + ".damaged";
     fs::rename(path, aside, ec);
     problem = to_string(file.error()) + "; put aside as " + aside.string() +

@@ -27,8 +27,8 @@ struct RunTable {
 class Memory {
  public:
   // Takes up new results from `runs`. A damaged file is set aside; if none can be written, only the
-  // existing folders are used, and problem() says so.
-  static Result<Memory> open(const std::filesystem::path& runs);
+  // existing folders are used, and problem() says so. A dry run works on a copy, and writes nothing.
+  static Result<Memory> open(const std::filesystem::path& runs, bool dry_run = false);
 
   // Also takes up a cluster's results from another folder, and treats them like this folder's.
   Status also(const std::filesystem::path& folder, const std::string& cluster);

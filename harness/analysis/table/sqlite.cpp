@@ -44,6 +44,18 @@ Result<SqliteFile> SqliteFile::open(const std::filesystem::path& path) {
   return file;
 }
 
+Result<SqliteFile> SqliteFile::copy_of(const std::filesystem::path& path) {
+  ERNSTFALL_TRY(SqliteFile copy, open(":memory:"));
+  if (std::error_code ec; !std::filesystem::exists(path, ec)) return copy;
+  ERNSTFALL_TRY(const SqliteFile file, open(path));
+  sqlite3_backup* const backup =
+      ::sqlite3_backup_init(copy.file_.get(), "main", file.file_.get(), "main");
+  const bool is_whole = backup != nullptr && ::sqlite3_backup_step(backup, -1) == SQLITE_DONE;
+  ::sqlite3_backup_finish(backup);
+  if (!is_whole) return fail_at(Errc::io, path.string(), "{}", copy.error().what);
+  return copy;
+}
+
 Result<std::vector<SqlRow>> SqliteFile::run(std::string_view statement, const SqlRow& values) {
   sqlite3_stmt* raw = nullptr;
   if (::sqlite3_prepare_v2(file_.get(), statement.data(), static_cast<int>(statement.size()), &raw,

@@ -21,6 +21,8 @@ class SqliteFile {
  public:
   // Created if missing. ":memory:": no file, lost with the object.
   static Result<SqliteFile> open(const std::filesystem::path& path);
+  // Lost with the object, and empty if there is no such file.
+  static Result<SqliteFile> copy_of(const std::filesystem::path& path);
 
   // Runs one statement, binding `values`. Errc::corrupt: the file is damaged or not SQLite. Waits
   // if another process is writing.

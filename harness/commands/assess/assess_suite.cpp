@@ -24,12 +24,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// An assessment looks into each run, so it needs their folders. Only a run with one open check can
-// count for it and for nobody else.
+// An assessment looks into each run, so it needs their folders. A run with several open
+// checks counts for nobody.
 std::vector<RunSummary> assessable(const std::vector<RunSummary>& past) {
   auto runs = where(past, [](const RunSummary& run) { return !run.folder.empty(); });
   for (RunSummary& run : runs)
-    if (!run.counts && run.not_judged.size() == 1)
+    if (!run.counts && run.not_judged.size() <= 1)
       run.counts =
           !counted(rows_of_folders({run.folder}, catalogue()), CountedFor::assessment).empty();
   return runs;
@@ -97,6 +97,8 @@ void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario
 Result<bool> run_planned(const RunRequest& request, const Cluster& cluster,
                          const std::vector<const PlannedScenario*>& to_run, bool has_others,
                          const std::stop_token& stop) {
+  if (!to_run.empty() && stop.stop_requested())
+    return fail(Errc::cancelled, "stopped; the same command resumes");
   std::size_t begun = 0;
   std::size_t refused = 0;
   const auto next = [&]() -> Result<const Scenario*> {
@@ -129,7 +131,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   ERNSTFALL_TRY(const AssessPlan plan, plan_assessment(scenarios, cluster));
   if (plan.scenarios.empty()) return none();
   if (!suite.dry_run) ERNSTFALL_CHECK(check_consent(cluster, suite.consent));
-  ERNSTFALL_TRY(RunTable table, recall(suite.runs, cluster.name, suite.folder));
+  ERNSTFALL_TRY(RunTable table, recall(suite.runs, cluster.name, suite.folder, suite.dry_run));
   const std::vector<RunSummary> past = assessable(table.runs);
   const std::stop_token stop = suite.dry_run ? std::stop_token() : stop_on_signals();
   const auto awake = suite.dry_run ? nullptr : stay_awake();
@@ -151,7 +153,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
     made.journals = ask_journals(**nodes, table.runs, stop);
   RunRequest request = suite;
   request.runs = suite.folder;
-  request.past = &table.runs;
+  request.past = &table;
   ERNSTFALL_TRY(const bool is_clean,
                 run_planned(request, cluster, to_run, to_run.size() < plan.scenarios.size(), stop));
   if (!is_clean) made.code = ExitCode::dirty;

@@ -37,7 +37,7 @@ Result<ExitCode> check_and_print(const CheckRequest& arguments) {
   ERNSTFALL_TRY(
       LintReport report,
       check_until_fit(cluster, choice, arguments.wait.value_or(Nanos()), stop_on_signals()));
-  add_measured_costs(report, past_runs(arguments.runs, report.cluster));
+  add_measured_costs(report, past_runs(arguments.runs, report.cluster, false));
   arguments.output.print(report);
   return exit_code_for(report);
 }

@@ -39,8 +39,7 @@ class Gate {
     if (!versions && report_.may_be_touched()) return tl::unexpected(std::move(versions.error()));
     if (!versions) return {};
     versions_ = std::move(*versions);
-    ERNSTFALL_TRY(RunTable table, recall(settings_.runs, cluster_.name));
-    past_ = std::move(table.runs);
+    ERNSTFALL_TRY(past_, recall(settings_.runs, cluster_.name, {}, settings_.dry_run));
     plan();
     return {};
   }
@@ -115,7 +114,7 @@ class Gate {
 
   void plan() {
     report_.plan =
-        plan_gate(scenarios_, past_, versions_, node_with_role(cluster_, "drbd-primary"));
+        plan_gate(scenarios_, past_.runs, versions_, node_with_role(cluster_, "drbd-primary"));
   }
   std::size_t runs_of(const std::string& name) const {
     const auto* scenario = find_by(report_.plan.scenarios, &GateScenario::name, name);
@@ -126,7 +125,7 @@ class Gate {
   std::vector<Scenario> scenarios_;
   const GateSettings& settings_;
   Versions versions_;
-  std::vector<RunSummary> past_;
+  RunTable past_;
   GateReport report_;
 };
 

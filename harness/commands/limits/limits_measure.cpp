@@ -62,7 +62,7 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
     agenda.text = fmt::format(
         "These run on a staging copy, which is a lab like {}. Your users notice nothing.\n",
         cluster.name);
-  const std::vector<RunSummary> past = past_runs(request.runs, cluster.name);
+  const std::vector<RunSummary> past = past_runs(request.runs, cluster.name, request.dry_run);
   WholePrice sum;
   Argv not_on_twin;
   for (const Measurement& one : survey.missing) {

@@ -71,14 +71,18 @@ MonitoringApi monitoring_api(const Cluster& cluster, const World& world,
 
 Result<LimitsSurvey> survey_limits(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                                    const RunRequest& request, const std::stop_token& stop) {
-  ERNSTFALL_TRY(Memory memory, open_memory(request.runs));
+  ERNSTFALL_TRY(Memory memory, open_memory(request.runs, request.dry_run));
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
   LimitsSurvey survey{limits_from(read_resources(*nodes, stop)), {}};
   std::vector<PastSearch> past;
   // The cluster's own results come last, so that they replace the twin's.
   for (const bool of_twin : {true, false}) {
-    ERNSTFALL_TRY(const RunTable known,
-                  memory.recall(of_twin ? twin_name(cluster, kLimitsTwinEnding) : cluster.name));
+    const bool is_read = !of_twin && request.past != nullptr;
+    ERNSTFALL_TRY(
+        const RunTable read,
+        is_read ? RunTable()
+                : memory.recall(of_twin ? twin_name(cluster, kLimitsTwinEnding) : cluster.name));
+    const RunTable& known = is_read ? *request.past : read;
     add_past_searches(past, known.thresholds, scenarios, of_twin);
     // A twin may have run what the cluster itself cannot.
     Argv ramps;

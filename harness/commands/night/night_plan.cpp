@@ -48,7 +48,7 @@ std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const Cluster&
 
 Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                         const NightSettings& settings) {
-  ERNSTFALL_TRY(const RunTable known, recall(settings.runs, cluster.name));
+  ERNSTFALL_TRY(const RunTable known, recall(settings.runs, cluster.name, {}, true));
   const std::vector<NightTurn> turns =
       with_resyncs(night_turns(scenarios, known.runs, settings.budget, night_choice(cluster)),
                    cluster, known.runs);

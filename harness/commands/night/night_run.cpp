@@ -93,7 +93,7 @@ class NightInProgress {
     night_.finished = std::move(healed.finished);
     unhealed_ = std::move(healed.problems);
     ERNSTFALL_TRY(table_, recall(settings_.runs, cluster_.name));
-    request_.past = &table_.runs;
+    request_.past = &table_;
     const std::size_t runs_before = table_.runs.size();
     turns_ = night_turns(scenarios, table_.runs, settings_.budget, night_choice(cluster_));
     ERNSTFALL_CHECK(open(table_.nights));
@@ -190,7 +190,7 @@ class NightInProgress {
   // Before any fault, and never beside another run's: either would pass for the cluster's state.
   void look_at_limits(const std::vector<Scenario>& scenarios) {
     if (night_.ended_by || settings_.on_twin) return;  // a twin's disks are not the owner's
-    auto report = refresh_limits(cluster_, scenarios, settings_, stop_);
+    auto report = refresh_limits(cluster_, scenarios, request_, stop_);
     if (!report) return warn_on(report);
     limits_ = std::move(report->limits);
     for (const Limit& row : limits_)

@@ -8,14 +8,15 @@ namespace ernstfall {
 
 namespace fs = std::filesystem;
 
-Result<Memory> open_memory(const fs::path& runs) {
-  auto memory = Memory::open(runs);
+Result<Memory> open_memory(const fs::path& runs, bool dry_run) {
+  auto memory = Memory::open(runs, dry_run);
   if (memory && !memory->problem().empty()) fmt::print(stderr, "!  {}\n", memory->problem());
   return memory;
 }
 
-Result<RunTable> recall(const fs::path& runs, const std::string& cluster, fs::path assessment) {
-  ERNSTFALL_TRY(Memory memory, open_memory(runs));
+Result<RunTable> recall(const fs::path& runs, const std::string& cluster, fs::path assessment,
+                        bool dry_run) {
+  ERNSTFALL_TRY(Memory memory, open_memory(runs, dry_run));
   if (assessment.empty())
     assessment =
         (runs.has_filename() ? runs : runs.parent_path()).parent_path() / kAssessmentFolder;
@@ -23,8 +24,8 @@ Result<RunTable> recall(const fs::path& runs, const std::string& cluster, fs::pa
   return memory.recall(cluster);
 }
 
-std::vector<RunSummary> past_runs(const fs::path& runs, const std::string& cluster) {
-  auto table = recall(runs, cluster);
+std::vector<RunSummary> past_runs(const fs::path& runs, const std::string& cluster, bool dry_run) {
+  auto table = recall(runs, cluster, {}, dry_run);
   warn_on(table);
   return table ? std::move(table->runs) : std::vector<RunSummary>();
 }

@@ -13,12 +13,13 @@ namespace ernstfall {
 inline constexpr const char* kAssessmentFolder = "assessment";
 
 // Problems with the memory file are printed as warnings.
-Result<Memory> open_memory(const std::filesystem::path& runs);
+Result<Memory> open_memory(const std::filesystem::path& runs, bool dry_run = false);
 // Includes the runs of an assessment: in `assessment`, or else in its default folder.
 Result<RunTable> recall(const std::filesystem::path& runs, const std::string& cluster,
-                        std::filesystem::path assessment = {});
+                        std::filesystem::path assessment = {}, bool dry_run = false);
 // For estimates, which can do without. A problem is printed as a warning.
-std::vector<RunSummary> past_runs(const std::filesystem::path& runs, const std::string& cluster);
+std::vector<RunSummary> past_runs(const std::filesystem::path& runs, const std::string& cluster,
+                                  bool dry_run);
 
 // RUNS/trend-CLUSTER.html, whole or not at all; returns its path.
 Result<std::filesystem::path> write_trend_page(const std::filesystem::path& runs,

@@ -39,7 +39,9 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   made.cuts_power_on_copy = cuts_power_on_copy;
   made.rehearser = make_rehearser(rehearsal);
   made.outage_left = outage_left;
-  made.earlier = earlier_runs(past != nullptr ? *past : past_runs(runs, on.name), scenario.name);
+  const std::vector<RunSummary> before =
+      past != nullptr ? past->runs : past_runs(runs, on.name, dry_run);
+  made.earlier = with_survival(earlier_runs(before, scenario.name), before, scenario.name, runs);
   made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
     return tell_emergency(on, folder, why, language);
   };
@@ -82,8 +84,9 @@ Result<Cluster> vetted(Result<Cluster> cluster, const RunRequest& request) {
 
 Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
                               const RunRequest& request, const std::stop_token& stop) {
-  RunOptions options = request.options(cluster, scenario);
-  options.dry_run = true;
+  RunRequest dry = request;
+  dry.dry_run = true;
+  const RunOptions options = dry.options(cluster, scenario);
   const auto progress = make_console_progress();
   ERNSTFALL_TRY(const RunOutcome outcome,
                 run_scenario(cluster, scenario, options, *progress, stop));

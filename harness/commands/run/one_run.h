@@ -8,6 +8,7 @@
 
 #include "harness/analysis/check/lint.h"
 #include "harness/analysis/table/load.h"
+#include "harness/analysis/table/run_table.h"
 #include "harness/commands/launch/cluster_option.h"
 #include "harness/commands/output.h"
 #include "harness/execution/rehearsal/rehearser.h"
@@ -27,8 +28,8 @@ struct RunRequest {
   bool cuts_power_on_copy = false;
   bool is_unattended = false;  // nobody watches the run, as in a nightly run
   RehearsalOptions rehearsal;
-  std::optional<Nanos> outage_left;         // of a night's budget
-  std::vector<RunSummary>* past = nullptr;  // the cluster's runs; none: each run reads them
+  std::optional<Nanos> outage_left;  // of a night's budget
+  RunTable* past = nullptr;          // the cluster's; none: it is read when needed
   Output output;
 
   RunOptions options(const Cluster& on, const Scenario& scenario) const;  // `on` must outlive them

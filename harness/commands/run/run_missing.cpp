@@ -11,7 +11,7 @@ Result<bool> run_missing(const Cluster& cluster, const RunRequest& request,
     const Result<MadeRun> made = run_once(cluster, scenario_once(*scenario), request, stop);
     ERNSTFALL_CHECK(missing.take(*scenario, made));
     if (!made) continue;
-    if (request.past != nullptr && made->summary) request.past->push_back(*made->summary);
+    if (request.past != nullptr && made->summary) request.past->runs.push_back(*made->summary);
     if (made->loaded.report.verdict == RunVerdict::dirty) return false;
   }
   return true;

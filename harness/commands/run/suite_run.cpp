@@ -105,8 +105,9 @@ Result<std::string> suite_price(const Cluster& cluster, const Scenario& scenario
   if (const auto& load = scenario.household)
     text += "\nwith " + files_text(load->up_to, load->bytes_of(load->up_to)).english();
   ERNSTFALL_TRY(const WholePrice price,
-                whole_price(scenario, estimate_impact(scenario, cluster,
-                                                      past_runs(request.runs, cluster.name))));
+                whole_price(scenario, estimate_impact(
+                                          scenario, cluster,
+                                          past_runs(request.runs, cluster.name, request.dry_run))));
   return text + "\nin all: " + price.words();
 }
 

@@ -99,9 +99,12 @@ ServiceFacts read_service(const ServiceConfig& service, Nanos timeout, const Wor
   auto login = ask(files);
   auto status = ask(service_request(service, "status.php"));
   auto health = ask(service_request(service, service.health.path));
-  const Result<HttpResponse> answered = page.get().and_then(if_telling);
+  const Result<HttpResponse> first_answer = page.get();
+  const Result<HttpResponse> answered = first_answer.and_then(if_telling);
   facts.page = answered.map(status_of);
-  facts.certificate_days = days_until(answered);
+  // An answer that turns us away still has the certificate.
+  facts.certificate_days =
+      days_until(first_answer && first_answer->completed() ? first_answer : answered);
   const Result<HttpResponse> files_answer = login.get().and_then(if_telling);
   facts.login = files_answer.and_then(files_status);
   if (files_answer) facts.login_took = Nanos(files_answer->ended - files_answer->started);

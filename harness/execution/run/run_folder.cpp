@@ -107,7 +107,8 @@ class OwingRuns {
         split(read_file(root_ / kSettledFile).value_or(""), '\n');
     listed_ = {lines.begin(), lines.end()};
     look_in(root_, {});
-    if (newly_settled_ >= kParsedBeforeListing)
+    // Only whoever looks after runs writes the list, so that a dry run does not.
+    if (watched_too_ && newly_settled_ >= kParsedBeforeListing)
       static_cast<void>(write_file_atomic(root_ / kSettledFile, settled_));
     return std::move(owing_);
   }

@@ -114,6 +114,7 @@ Json put_message(const std::string& key, const Text& text, Json fields) {
 Text message_at(const Json& fields, const std::string& key) {
   const std::string english = json_text_at(fields, {key.c_str()});
   const auto stored = fields.find(key + "_message");
+  if (english.empty() && stored == fields.end()) return {};
   return stored == fields.end() ? recorded(english) : decode_message(*stored, 0).value_or(english);
 }
 

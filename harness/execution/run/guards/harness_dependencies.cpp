@@ -11,11 +11,15 @@
 namespace ernstfall {
 namespace {
 
-// Of "root@load:22" or "qemu+ssh://root@load/system".
-std::string host_in(const std::string& word) {
-  const std::string place = word.substr(word.rfind('@') + 1);
-  if (is_ip_address(place)) return place;
-  return host_of_url(word.find("://") == std::string::npos ? "ssh://" + word : word);
+// Of "root@load:22", "[192.0.2.11]:22" as `ssh -G` prints it, or "--connect=qemu+ssh://load/system".
+// These are words of a shell, which a parser of URLs rejects.
+std::string host_in(std::string word) {
+  if (const std::size_t scheme = word.find("://"); scheme != std::string::npos)
+    word.erase(0, scheme + 3);
+  word = word.substr(0, word.find('/'));
+  word.erase(0, word.rfind('@') + 1);
+  if (word.starts_with('[')) return word.substr(1, word.find(']') - 1);
+  return is_ip_address(word) ? word : word.substr(0, word.find(':'));
 }
 
 // Of a command, only URLs and the destination of `ssh` are known to be hosts.

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/analysis/table/memory_file.h"
 #include "harness/analysis/table/run_table.h"
 #include "harness/analysis/trend/trend.h"
@@ -106,6 +107,44 @@ TEST_F(RunsFolder, AResultThatWasRecomputedIsReadAgain) {
   recall();
   write_run("a", 1, 9000.25);
   EXPECT_EQ(recall().runs.at(0).outage.upper_ms, 9000.25);
+}
+
+TEST_F(RunsFolder, ADryRunKnowsAsMuchAndWritesNothing) {
+  const auto dry = [this] { return ids(Memory::open(root(), true)->recall("home").value()); };
+  write_run("a", 1);
+  EXPECT_THAT(dry(), ElementsAre("a"));
+  EXPECT_FALSE(fs::exists(root() / kMemoryFile));
+  recall();
+  fs::remove_all(root() / "a");
+  write_run("b", 2);
+  const std::string before = read_file(root() / kMemoryFile).value();
+  EXPECT_THAT(dry(), ElementsAre("a", "b"));
+  EXPECT_EQ(read_file(root() / kMemoryFile).value(), before);
+}
+
+TEST_F(RunsFolder, OnlyARunThatIsStillInTheFolderShowsSurvival) {
+  write_run("runs/a", 1);
+  RunSummary run = read_summary(root() / "runs/a").value();
+  run.survived = true;
+  const auto survived_on = [&](const char* runs) {
+    return with_survival({}, {run}, "kill-prod", root() / runs).survived_on;
+  };
+  EXPECT_EQ(survived_on("runs"), "2026-11-11");
+  EXPECT_EQ(survived_on("assessment"), "");
+  run.folder.clear();
+  EXPECT_EQ(survived_on("runs"), "");
+}
+
+// The trend was written by the last program with that format, from the same file.
+TEST_F(RunsFolder, EveryColumnOfFormat5IsMigrated) {
+  auto file = SqliteFile::open(root() / kMemoryFile);
+  for (const std::string& statement :
+       split(read_file("tests/golden/memory/e71c56b.sql").value(), '\n'))
+    EXPECT_TRUE(statement.empty() || file->run(statement)) << statement;
+  const Json before = read_json("tests/golden/memory/e71c56b-trend.json").value();
+  const RunTable known = recall();
+  EXPECT_EQ(Json::parse(render_json(trend_of(known, before["at"]))), before);
+  EXPECT_EQ(known.runs.at(0).aborted.id, Msg::rec_stopped_by_user);
 }
 
 TEST_F(RunsFolder, ADamagedFileIsPutAside) {

@@ -65,7 +65,8 @@ TEST_F(HarnessPlace, ItsOwnNodeIsSpared) {
 }
 
 TEST_F(HarnessPlace, ItsJumpHostIsSpared) {
-  for (const char* jump : {"ssh load", "ssh root@192.0.2.13:2222", "ssh -q -W %h:%p load"}) {
+  for (const char* jump : {"ssh load", "ssh root@192.0.2.13:2222", "ssh root@[192.0.2.13]:2222",
+                           "ssh -q -W %h:%p load"}) {
     jumps_ = {jump};
     EXPECT_THAT(answer("net.isolate", "load"), HasSubstr("needs load to reach prod")) << jump;
     EXPECT_EQ(answer("node.power-off", "prod"), "allowed") << jump;
@@ -87,8 +88,11 @@ TEST_F(HarnessPlace, ItsRouteToThePowerControlIsSpared) {
 }
 
 TEST_F(HarnessPlace, APowerControlOnTheTargetNodeDoesNotCount) {
-  power_.on = {"curl", "http://192.0.2.11:8123/plug/on"};
-  EXPECT_THAT(answer("node.power-off", "prod"), HasSubstr("power control of prod"));
+  for (const char* word : {"http://192.0.2.11:8123/plug/on", "http://192.0.2.11:$PORT/on",
+                           "--connect=qemu+ssh://root@192.0.2.11/system"}) {
+    power_.on = {"switch", word};
+    EXPECT_THAT(answer("node.power-off", "prod"), HasSubstr("power control of prod")) << word;
+  }
   power_ = {};
   power_.kind = PowerConfig::Kind::amt;
   power_.url = "https://192.0.2.11:16993";

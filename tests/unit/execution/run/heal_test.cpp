@@ -321,6 +321,8 @@ TEST_F(HealClusterTest, ASettledJournalIsOnlyParsedAgainOnceItChanges) {
   }
   const auto owing_runs = [this] { return unhealed_runs(options_.runs_root, "sim"); };
   EXPECT_THAT(owing_runs(), testing::ElementsAre(old_run()));
+  EXPECT_FALSE(std::filesystem::exists(options_.runs_root / "settled-runs"));
+  EXPECT_THAT(runs_to_look_after(options_.runs_root, "sim"), testing::ElementsAre(old_run()));
   // With its old time and size, a journal that is parsed again would show.
   const auto written = std::filesystem::last_write_time(journal_of(7));
   std::ofstream(journal_of(7)) << owing;

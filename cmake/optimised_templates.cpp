@@ -1,5 +1,5 @@
-// optimised_templates: optimised copies of the templates in which the quick build's tests would spend
-// much of their time. The linker keeps the first copy of each, and reads this file first.
+// optimised_templates: optimised copies of the templates in which the quick build would spend
+// much of its time. The linker keeps the first copy of each, and reads this file first.
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
