@@ -23,8 +23,9 @@ void ask_for_punctuality() {
 void follow_schedule(const RunClock& clock, const std::vector<ScheduledTask>& tasks,
                      const std::stop_token& stop) {
   ask_for_punctuality();
-  using Due = std::pair<TimeNs, std::size_t>;  // of two that are due together, the first task wins
-  std::priority_queue<Due, std::vector<Due>, std::greater<>> slots;
+  using DueTask =
+      std::pair<TimeNs, std::size_t>;  // of two that are due together, the first task wins
+  std::priority_queue<DueTask, std::vector<DueTask>, std::greater<>> slots;
   const TimeNs begin = clock.now();
   for (std::size_t i = 0; i < tasks.size(); ++i) slots.push({begin, i});
   while (!slots.empty() && sleep_until(Deadline::at(clock.steady(slots.top().first)), stop)) {

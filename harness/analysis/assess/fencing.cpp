@@ -41,7 +41,7 @@ Row fenced_in(const Rows& counted, const Node& node) {
 
 // Cut off from everyone, the node reset itself before the undo, and there were never two writers.
 // One such run without a reset outweighs all others.
-std::optional<RunFinding> judge_watchdog(const Rows& counted, const Node& node) {
+std::optional<RunFinding> judge_self_reset(const Rows& counted, const Node& node) {
   std::optional<RunFinding> answer;
   for (const Row& run : counted) {
     if (!run->made_with->environment.contains("node: " + node.name + " unit sbd.service") ||
@@ -61,7 +61,7 @@ std::vector<RunFinding> judge_power(const Rows& counted, const Cluster& cluster)
   std::vector<RunFinding> statements;
   for (const Node* node : data_nodes(cluster)) {
     const std::string kind(power_kind_name(node->power.kind));
-    const std::optional<RunFinding> watchdog = judge_watchdog(counted, *node);
+    const std::optional<RunFinding> watchdog = judge_self_reset(counted, *node);
     if (watchdog && (watchdog->verdict == Verdict::pass || !can_be_fenced(*node)))
       statements.push_back(*watchdog);
     else if (node->power.kind == PowerConfig::Kind::none)

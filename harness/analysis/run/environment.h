@@ -49,9 +49,9 @@ std::vector<EnvironmentDifference> environment_differences(
 
 // Shared by runs with equal settings.
 struct RunSettings {
-  Environment values;   // versions, kernel and DRBD options of the nodes, cluster file, scenario
-  std::string test;     // equal for two runs of the same test; empty: not known
-  std::string primary;  // by the run's cluster file; empty if that has no roles
+  Environment values;  // versions, kernel and DRBD options of the nodes, cluster file, scenario
+  std::string test;    // equal for two runs of the same test; empty: not known
+  std::string primary = {};  // by the run's cluster file; empty if that has no roles
 };
 using SharedSettings = std::shared_ptr<const RunSettings>;
 // Leaves out what changes from run to run by itself: mounts, and which units are up.

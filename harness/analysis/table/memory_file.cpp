@@ -10,6 +10,7 @@ namespace {
 
 // The migrations from each version of the file to the next. Never change a released one: files of
 // every version are around.
+// NOLINTBEGIN(bugprone-suspicious-missing-comma): a statement takes several lines.
 const std::vector<std::vector<std::string_view>> kVersions{
     {// Versions, options and files of runs as one JSON object: hundreds of runs have the same.
      "CREATE TABLE settings (id INTEGER PRIMARY KEY, json TEXT NOT NULL UNIQUE)",
@@ -63,6 +64,7 @@ const std::vector<std::vector<std::string_view>> kVersions{
      // Whole rows. They are only kept to save time, and go with their folders.
      "CREATE TABLE judged (name TEXT PRIMARY KEY, stamp TEXT,"
      " settings INTEGER REFERENCES settings (id), json TEXT)"}};
+// NOLINTEND(bugprone-suspicious-missing-comma)
 
 Result<std::size_t> tables_version(SqliteFile& file) {
   ERNSTFALL_TRY(const auto rows, file.run("PRAGMA user_version"));

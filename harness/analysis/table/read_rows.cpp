@@ -1,6 +1,8 @@
 // read_rows: takes a row from memory.sqlite, or computes it and leaves it there.
 #include "harness/analysis/table/read_rows.h"
 
+#include <fmt/ranges.h>
+
 #include <map>
 #include <set>
 

@@ -91,7 +91,8 @@ bool only_its_limit_is_open(const RunRow& run) {
 }  // namespace
 
 RunRow row_of(const RunReport& report, const History& history) {
-  RunRow row{summary_of(Json(result_json(report)))};
+  RunRow row;
+  static_cast<RunSummary&>(row) = summary_of(Json(result_json(report)));
   row.title = report.title;
   row.cause = report.cause;
   row.effect = report.effect;
@@ -123,7 +124,8 @@ RunRow row_of(const RunReport& report, const History& history) {
 }
 
 RunRow row_with_problem(RunSummary meta, const std::string& problem) {
-  RunRow row{std::move(meta)};
+  RunRow row;
+  static_cast<RunSummary&>(row) = std::move(meta);
   row.problem = problem;
   row.why_not = {Msg::lo_not_readable, {problem}};
   row.may_hide = true;

@@ -87,12 +87,13 @@ Status SqliteFile::in_transaction(const std::function<Status()>& change) {
 }
 
 Status SqliteFile::in_transactions(const std::vector<std::function<Status()>>& changes) {
-  for (std::size_t next = 0; next < changes.size();)
-    ERNSTFALL_CHECK(in_transaction([&]() -> Status {
-      for (const std::size_t end = std::min(next + 100, changes.size()); next < end; ++next)
-        ERNSTFALL_CHECK(changes[next]());
-      return {};
-    }));
+  std::size_t next = 0;
+  const auto some = [&]() -> Status {
+    for (const std::size_t end = std::min(next + 100, changes.size()); next < end; ++next)
+      ERNSTFALL_CHECK(changes[next]());
+    return {};
+  };
+  while (next < changes.size()) ERNSTFALL_CHECK(in_transaction(some));
   return {};
 }
 

@@ -1,8 +1,5 @@
 // summary: the part of a run's row that outlives its folder. Nightly runs, trends and estimates
 // need no more than this.
-//
-// To add a figure: a member here, its line in summary_of() in stored_result.cpp, and its key in
-// summary.cpp.
 #pragma once
 
 #include <filesystem>

@@ -44,7 +44,7 @@ struct Commands {
   std::pair<CLI::App*, Options*> add(Run run, const Help& help) const {
     const auto options = std::make_shared<Options>();
     CLI::App* command = declare(help);
-    command->callback([command, options, run, &outcome = context] {
+    command->callback([=, &outcome = context] {
       if constexpr (requires { options->cluster.lab; })
         if (takes_default_cluster(*command)) default_to_environment(options->cluster);
       auto result = run(*options);

@@ -134,17 +134,24 @@ Result<int> launch(const ProcessSpec& spec, const ChildSetup& setup) {
 // process starts every attached child.
 class Launcher {
  public:
-  std::future<Result<int>> start(const ProcessSpec& spec, const ChildSetup& setup) {
-    const std::lock_guard lock(mutex_);
-    if (std::exchange(owner_, ::getpid()) != ::getpid())
-      std::ignore = thread_.release();  // fork took it
-    if (!thread_) thread_ = std::make_unique<boost::asio::thread_pool>(1);
-    return boost::asio::post(*thread_, std::packaged_task<Result<int>()>([&] {
+  Result<int> start(const ProcessSpec& spec, const ChildSetup& setup) {
+    std::packaged_task<Result<int>()> task([&] {
       sigset_t all;  // signals are for the threads of the application
       ::sigfillset(&all);
       ::pthread_sigmask(SIG_SETMASK, &all, nullptr);
       return launch(spec, setup);
-    }));
+    });
+    try {
+      std::unique_lock lock(mutex_);
+      if (std::exchange(owner_, ::getpid()) != ::getpid())
+        std::ignore = thread_.release();  // fork took it
+      if (!thread_) thread_ = std::make_unique<boost::asio::thread_pool>(1);
+      auto pid = boost::asio::post(*thread_, std::move(task));
+      lock.unlock();
+      return pid.get();
+    } catch (const std::exception& error) {
+      return fail(Errc::io, "no thread to start a program: {}", error.what());
+    }
   }
 
   // Its thread is gone afterwards; the next start makes another.
@@ -210,7 +217,7 @@ Result<std::unique_ptr<Child>> Child::start(const ProcessSpec& spec) {
                          false,         ::getpid(),      folder_or_null(spec)};
   for (const Fd* fd : {&in.write, &out.read, &err.read})
     ::fcntl(fd->get(), F_SETFL, ::fcntl(fd->get(), F_GETFL) | O_NONBLOCK);
-  ERNSTFALL_TRY(const int pid, attached_launcher().start(spec, setup).get());
+  ERNSTFALL_TRY(const int pid, attached_launcher().start(spec, setup));
   auto child = std::make_unique<Child>(
       pid, Pipes{std::move(in.write), std::move(out.read), std::move(err.read)});
   if (child->exit_fd() < 0)

@@ -5,8 +5,8 @@
 
 namespace ernstfall::faults::k8s {
 
-Result<FaultPlan> plan_on_control(const FaultRequest& fault, const NodeProgram& program, Argv args,
-                                  std::string intended, std::string effect) {
+Result<FaultPlan> plan_on_control(const FaultRequest& fault, const NodeProgram& program,
+                                  const Argv& args, std::string intended, std::string effect) {
   const ParamValue& control = fault.param("control");
   if (fault.cluster == nullptr) return fail(Errc::internal, "no cluster to look nodes up in");
   const auto nodes = resolve_targets(control.text, *fault.cluster);

@@ -16,7 +16,7 @@ inline constexpr Nanos kSteeringTakes = std::chrono::minutes(3);
 
 // plan_scripts() on the control node. The target's name and addresses are the first two arguments;
 // the fault's own begin at $3. Errc::usage for a `control` that is not a node.
-Result<FaultPlan> plan_on_control(const FaultRequest& fault, const NodeProgram& program, Argv args,
-                                  std::string intended, std::string effect);
+Result<FaultPlan> plan_on_control(const FaultRequest& fault, const NodeProgram& program,
+                                  const Argv& args, std::string intended, std::string effect);
 
 }  // namespace ernstfall::faults::k8s

@@ -49,7 +49,7 @@ Result<std::string> unit_of(const FaultRequest& fault) {
 }
 
 FaultPlan plan_unit(const FaultRequest& fault, const std::string& unit, const NodeProgram& program,
-                    Argv args, std::string intended, std::string effect) {
+                    const Argv& args, std::string intended, std::string effect) {
   std::string spared;
   for (const std::string_view name : kSpared)
     spared += (spared.empty() ? "" : " ") + std::string(name);

@@ -19,6 +19,6 @@ Result<std::string> unit_of(const FaultRequest& fault);
 // plan_scripts() with the unit and the units that any undo needs as the first two arguments; the
 // fault's own begin at $3.
 FaultPlan plan_unit(const FaultRequest& fault, const std::string& unit, const NodeProgram& program,
-                    Argv args, std::string intended, std::string effect);
+                    const Argv& args, std::string intended, std::string effect);
 
 }  // namespace ernstfall::faults::unit
