@@ -4,6 +4,7 @@
 
 #include "harness/analysis/outage/advice.h"
 #include "harness/analysis/outage/commands.h"
+#include "harness/execution/facts/users.h"
 #include "harness/input/kubernetes/as_found.h"
 
 namespace ernstfall {
@@ -16,6 +17,7 @@ struct Procedure {
 };
 
 struct Situation {
+  UsersState users;
   outage::State state;
   outage::Advice advice;
   std::string primary;  // empty unless exactly one node says that it is
