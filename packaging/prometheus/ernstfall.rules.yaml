@@ -8,6 +8,16 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: something may still be broken on a node"
           description: ernstfall heal finishes the undo.
+      - alert: ErnstfallUsersNotServed
+        expr: ernstfall_users_served == 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.cluster }}: the last nightly run found that users are not served"
+      - alert: ErnstfallNothingTested
+        expr: ernstfall_night_tested == 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }}: the last nightly run tested nothing"
       - alert: ErnstfallScenarioViolated
         expr: ernstfall_scenario_held == 0
         labels: {severity: warning}

@@ -115,6 +115,11 @@ std::string render_night_metrics(const NightReport& night, const std::vector<Run
              "What the last nightly run came to: 1 for one outcome, 0 for the others.");
   for (const auto& outcome : kNightOutcomes)
     out.value("outcome", outcome.name, outcome.value == night.outcome ? 1 : 0);
+  out.family("night_tested", "Whether the last nightly run tested something, or nothing was due.");
+  out.value({}, {}, has_tested_nothing(night) ? 0 : 1);
+  out.family("users_served", "Whether users were served when it ended; absent if that is unknown.");
+  if (night.users && night.users->state != Users::unknown)
+    out.value({}, {}, night.users->are_served() ? 1 : 0);
   out.family("scenario_held",
              "Whether the last run that counts kept every expectation, or what was accepted.");
   for (const auto& [name, run] : newest)

@@ -10,6 +10,10 @@
 namespace ernstfall {
 namespace {
 
+Text users_sentence(const NightReport& night) {
+  return night.users ? Text(Msg::ni_users_at_end, {inner(night_users_text(night))}) : Text();
+}
+
 // Each command on a line of its own, so that it can be pasted.
 Items how_to_accept(const NightReport& night) {
   std::vector<Text> names;
@@ -104,6 +108,12 @@ Document page_of(const NightReport& night, const View& view) {
   page.about = {{{}, UtcValue{night.started_utc}}};
   page.finding = {tone_of(night.outcome), words_for(night.outcome), night_headline(night)};
   Section head;
+  if (night.are_users_harmed())
+    page.finding = {Tone::alarm, Msg::ni_word_outage,
+                    sentences(users_sentence(night), night_headline(night))};
+  else
+    head.parts.emplace_back(Paragraph{users_sentence(night)});
+  if (night.users) head.parts.emplace_back(Paragraph{night.users->why});
   head.parts.emplace_back(Paragraph{night_rehearsal_text(night)});
   if (const Text ended = night_ended_text(night);
       !ended.empty() && !(ended == night_headline(night)))

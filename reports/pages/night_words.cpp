@@ -127,6 +127,7 @@ Text outcome_headline(const NightReport& night) {
     case NightOutcome::inconclusive:
       if (night.runs.empty() && !night.ended_by) return Msg::ni_nothing;
       if (night.runs.empty()) break;
+      if (scenarios_with(night, RunVerdict::inconclusive).empty()) break;
       return some_of(Msg::ni_inconclusive, scenarios_with(night, RunVerdict::inconclusive), night);
     case NightOutcome::dirty: {
       std::vector<Text> folders;
@@ -147,7 +148,35 @@ Text outcome_headline(const NightReport& night) {
 
 }  // namespace
 
+Text night_users_text(const NightReport& night) {
+  if (!night.users) return {};
+  switch (night.users->state) {
+    case Users::served:
+    case Users::only_this_machine:
+      return Msg::ni_users_served;
+    case Users::maintenance:
+      return Msg::ni_users_maintenance;
+    case Users::certificate_expired:
+      return Msg::ni_users_certificate;
+    case Users::logins_fail:
+      return Msg::ni_users_logins;
+    case Users::uploads_fail:
+      return Msg::ni_users_uploads;
+    case Users::cut_off:
+      return Msg::ni_users_cut_off;
+    case Users::unknown:
+      break;
+  }
+  return Msg::ni_users_unknown;
+}
+
+Text night_loss_text(const RunSummary& run) {
+  return {run.loss_seen == LossSeen::on_copy ? Msg::ni_would_lose : Msg::ni_lost,
+          {run.scenario, CountValue{run.lost_or_unreadable()}}};
+}
+
 Text night_headline(const NightReport& night) {
+  if (night.ended_by == NotRun::killed) return Msg::ni_ended_killed;
   if (night.ended_utc.empty()) return Msg::ni_not_ended;
   const Argv lost = no_longer_survived(night);
   return sentences(lost.empty() ? Text() : Text(Msg::ni_no_longer_survived, {join(lost, ", ")}),
@@ -161,11 +190,16 @@ Text night_ended_text(const NightReport& night) {
     case NotRun::window:
       return Msg::ni_ended_window;
     case NotRun::stopped:
-      return Msg::ni_ended_stopped;
+      return was_stopped_by_hand(night) ? Msg::ni_ended_stopped : Msg::ni_ended_terminated;
     case NotRun::busy:
       return Msg::ni_ended_busy;
     case NotRun::unwell:
+      if (night.are_users_harmed()) return began ? Msg::ni_ended_harmed : Msg::ni_skipped_harmed;
       return began ? Msg::ni_ended_unwell : Msg::ni_skipped_unwell;
+    case NotRun::locked_out:
+      return Msg::ni_ended_locked_out;
+    case NotRun::killed:
+      return Msg::ni_ended_killed;
     case NotRun::postponed:
       return Msg::ni_postponed;
     case NotRun::unreachable:
@@ -206,6 +240,8 @@ Text standing_acceptance(const NightRun& run) {
 
 std::vector<Text> night_news_texts(const NightReport& night, bool brief) {
   std::vector<Text> news;
+  for (const NightRun& run : night.runs)
+    if (run.has_new_loss()) news.push_back({Msg::ni_new_loss, {inner(night_loss_text(run.run))}});
   if (!night.move.empty()) news.push_back(night.move);
   if (night.night_before_cut) news.emplace_back(Msg::ni_before_cut);
   for (const std::string& run : night.finished) news.push_back({Msg::ni_finished_pending, {run}});
@@ -215,6 +251,8 @@ std::vector<Text> night_news_texts(const NightReport& night, bool brief) {
                       {run.run.scenario, UtcValue{run.last_survived_utc}, run.run.outage}});
     else if (run.news == NightNews::broke)
       news.push_back(broke_text(run.run));
+    else if (run.news != NightNews::first && !run.newly_failed.empty())
+      news.push_back({Msg::ni_newly_failed, {run.run.scenario, join(run.newly_failed, ", ")}});
     if (run.news == NightNews::repaired) news.push_back({Msg::ni_repaired, {run.run.scenario}});
     if (run.news == NightNews::first && run.run.verdict == RunVerdict::violated)
       news.push_back({Msg::ni_first_bad, {run.run.scenario}});
@@ -238,33 +276,6 @@ Text no_answer_text(const RunSummary& run) {
   if (!run.aborted.empty()) return run.aborted;
   if (run.not_judged.empty()) return {};
   return {Msg::notice_not_judged, {join(run.not_judged, ", ")}};
-}
-
-std::string night_title(const NightReport& night, Language language) {
-  return say(language, clauses(labelled(night_name(night), words_for(night.outcome)),
-                               night.shortages.empty() ? Text() : Msg::lim_night_title));
-}
-
-std::string night_text(const NightReport& night, Language language) {
-  std::string text = say(language, night_headline(night)) + "\n";
-  const std::string headline = text;
-  if (const Text rehearsal = night_rehearsal_text(night); !rehearsal.empty())
-    text += say(language, rehearsal) + "\n";
-  if (const std::string ended = say(language, night_ended_text(night)) + "\n";
-      ended != "\n" && ended != headline)
-    text += ended;
-  if (!night.why.empty())
-    text +=
-        say(language, night.why.id == Msg::name_only ? recorded(night.why.english()) : night.why) +
-        "\n";
-  for (const Text& line : night_check_texts(night, true)) text += say(language, line) + "\n";
-  for (const Text& news : night_news_texts(night, true)) text += "* " + say(language, news) + "\n";
-  for (const NightRun& night_run : night.runs) {
-    const RunSummary& run = night_run.run;
-    const Text line(Msg::notice_run, {inner(words_for(run.verdict)), run.scenario, run.outage});
-    text += say(language, clauses(clauses(line, acceptance_text(run)), no_answer_text(run))) + "\n";
-  }
-  return text;
 }
 
 std::vector<Text> recorded_lines(const Text& text) {

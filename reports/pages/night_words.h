@@ -12,6 +12,9 @@ namespace ernstfall {
 Text night_rehearsal_text(const NightReport& night);
 Text night_name(const NightReport& night);
 Tone tone_of(NightOutcome outcome);
+// "users are cut off"; empty if there is no service.
+Text night_users_text(const NightReport& night);
+Text night_loss_text(const RunSummary& run);  // "5 test files lost in kill-prod"
 Text night_headline(const NightReport& night);
 // Why it ended early, or never began; empty: it did neither.
 Text night_ended_text(const NightReport& night);
@@ -25,9 +28,5 @@ std::vector<Text> night_check_texts(const NightReport& night, bool brief);
 Text no_answer_text(const RunSummary& run);
 
 std::vector<Text> recorded_lines(const Text& text);
-
-// Subject and body of a notification.
-std::string night_title(const NightReport& night, Language language);
-std::string night_text(const NightReport& night, Language language);
 
 }  // namespace ernstfall

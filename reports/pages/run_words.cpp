@@ -179,7 +179,7 @@ Text acceptance_text(const std::optional<Acceptance>& accepted, const OutageValu
 }
 
 Text acceptance_text(const RunSummary& run) {
-  return acceptance_text(run.accepted, run.longest_outage(), run.lost + run.unreadable);
+  return acceptance_text(run.accepted, run.longest_outage(), run.lost_or_unreadable());
 }
 
 Cell verdict_cell(const RunSummary& run) {
@@ -196,11 +196,12 @@ Cell outage_cell(const RunSummary& run) {
 
 Text lost_count_text(const RunSummary& run) {
   if (run.loss_seen == LossSeen::nowhere) return Msg::unknown;
-  if (run.loss_seen == LossSeen::on_copy)
-    return with_note(CountValue{run.lost + run.unreadable}, Msg::loss_on_copy);
-  if (run.unreadable == 0) return CountValue{run.lost};
-  return with_note(CountValue{run.lost + run.unreadable},
-                   {Msg::loss_unreadable, {CountValue{run.unreadable}}});
+  const std::uint64_t lost = run.lost_or_unreadable();
+  Text notes = run.loss_seen == LossSeen::on_copy ? Text(Msg::loss_on_copy) : Text();
+  if (run.unreadable > 0 && notes.empty())
+    notes = {Msg::loss_unreadable, {CountValue{run.unreadable}}};
+  if (run.not_read > 0) notes = clauses(notes, {Msg::ni_not_read, {CountValue{run.not_read}}});
+  return with_note(lost == 0 && run.not_read > 0 ? Text(Msg::unknown) : CountValue{lost}, notes);
 }
 
 Text time_text(const std::string& utc) {

@@ -132,7 +132,7 @@ Section standing(const TrendReport& trend) {
   for (const TrendScenario& row : trend.scenarios) {
     const RunSummary& shown = row.proof ? *row.proof : row.runs.back();
     Cell lost(lost_count_text(shown));
-    if (shown.lost + shown.unreadable > 0) lost.tone = Tone::bad;
+    if (shown.lost_or_unreadable() > 0) lost.tone = Tone::bad;
     table.rows.push_back({proof_cell(row), row.scenario, time_text(row.since_utc),
                           outage_cell(shown), allowed_text(shown.outage_allowed_ms),
                           latency_text(shown), std::move(lost), trend_cell(row),

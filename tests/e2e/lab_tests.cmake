@@ -54,6 +54,7 @@ lab_test(takeover 210 lab test_synchronous_replica test_lagging_replica
          COVERS harness/foundation/drbd/ harness/execution/run/hold harness/execution/run/recovery/runbook)
 lab_test(lost_data 130 lab test_dead_volume test_lost_files COVERS harness/execution/load/ harness/execution/run/state/volumes harness/analysis/verdict/)
 lab_test(night 180 night COVERS harness/commands/night harness/execution/notify/ harness/analysis/night/ tests/e2e/nights/)
+lab_test(night_unit 400 night_unit COVERS harness/commands/night packaging/systemd/)
 lab_test(rehearsal_defects 550 rehearsal ${two_machines} confined full_room online_verify unknown_user reset needs_repair reset
          dropped_writes reset disconnected reset upgrade reset night_without_standby reset needs_another_machine reset
          second_unit wrong_mount_unit plain_disk edited_resource reset lvm_on_top reset table_changes reset "with_writer large_upload"

@@ -49,7 +49,8 @@ check "it says what" has '.outcome == "violated" and [.runs[] | {(.scenario): .v
 check "its numbers are those of the runs" has "[.runs[].outage_ms.upper] == $(jq -s '[.[].rto.upper_ms]' "$runs"/*-kill-web/result.json "$runs"/*-pause-web/result.json)"
 check "a second night at the same time is refused" test "$(cat "$work/second.status")" -eq 69
 check "and says why" grep -q 'another nightly run is in progress' "$work/second.log"
-check "the phone rang once" heard 'VIOLATED pause-web' 1
+check "the owner hears that too" heard 'another nightly run' 1
+check "the phone rang once for the finding" heard 'VIOLATED pause-web' 1
 check "Prometheus is told" grep -q 'ernstfall_scenario_held{.*scenario="pause-web"} 0' "$work"/ernstfall-*.prom
 # The lab's own Prometheus, with what is shipped for it.
 put() { on_node "$1" "mkdir -p \$(dirname $3) && echo $(base64 -w0 "$2") | base64 -d >$3"; }
@@ -94,7 +95,7 @@ night --yes
 wait
 check "a night that was stopped" test $status -eq 130
 check "its run is kept, and nothing began after it" has '.ended_by == "stopped" and (.runs | length) == 1 and [.passed_over[].reason] == ["stopped"]'
-check "who stopped it knows" test "$(find "$work/phone" -type f | wc -l)" -eq 1
+check "who stopped it knows" test "$(find "$work/phone" -type f | wc -l)" -eq 2
 check "there is no other run" test "$(runs_made)" -eq $((before + 1))
 check "the service is back" serves
 

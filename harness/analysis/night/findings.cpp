@@ -53,6 +53,18 @@ void carry_findings(NightReport& night, const NightReport& before) {
   }
 }
 
+void blame(NightReport& night, NotRun reason, const NightReport& before) {
+  night.ended_by = reason;
+  for (NightPassedOver& one : night.passed_over)
+    if (one.reason == NotRun::unwell) one.reason = reason;
+  if (reason == NotRun::unwell || !night.runs.empty()) return;
+  const std::string primary = night.primary;
+  carry_findings(night, before);
+  night.primary = primary;
+  night.unknown_rules.clear();
+  night.was_checked = false;
+}
+
 void take_findings(NightReport& night, const LintReport& report) {
   const std::vector<NightFinding> known = std::exchange(night.findings, {});
   std::vector<NightFinding> old = known;

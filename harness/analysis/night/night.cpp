@@ -5,6 +5,7 @@
 #include <set>
 
 #include "harness/analysis/compare/comparison.h"
+#include "harness/analysis/verdict/catalog.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
@@ -61,7 +62,8 @@ std::string last_survived_utc(const RunSummary& run,
 
 bool was_unfit_for_tests(const NightReport& night) {
   return night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable ||
-         night.ended_by == NotRun::postponed;
+         night.ended_by == NotRun::postponed || night.ended_by == NotRun::locked_out ||
+         (night.are_users_harmed() && !night.ended_by);
 }
 
 // Left idle, a cluster that is only ever rehearsed would go untested without anyone being told.
@@ -74,6 +76,14 @@ bool could_not_even_rehearse(const NightReport& night) {
 
 }  // namespace
 
+bool NightRun::is_bad() const {
+  return outcome_of_run(run) != NightOutcome::good;
+}
+
+bool NightRun::has_new_loss() const {
+  return run.lost_or_unreadable() > 0 && contains(newly_failed, kRpo.name);
+}
+
 NightRun night_run(RunSummary run, const std::vector<RunSummary>& past) {
   const auto earlier = newest(past, past.size(), [&run](const RunSummary& old) {
     return old.scenario == run.scenario && had_primary(old, run.settings->primary);
@@ -83,6 +93,10 @@ NightRun night_run(RunSummary run, const std::vector<RunSummary>& past) {
   result.news = news_of(run, proofs.empty() ? nullptr : proofs.front());
   if (!proofs.empty()) result.outage_before = proofs.front()->outage;
   result.last_survived_utc = last_survived_utc(run, earlier);
+  for (const std::string& check : run.failed)
+    if (!is_accepted(run.accepted) && (proofs.empty() || is_accepted(proofs.front()->accepted) ||
+                                       !contains(proofs.front()->failed, check)))
+      result.newly_failed.push_back(check);
   if (run.counts) result.since_utc = run.started_utc;
   for (const RunSummary* old : proofs) {
     if (!run.counts || !came_out_alike(*old, run)) break;
@@ -128,6 +142,16 @@ bool is_night_off(const NightReport& night) {
          });
 }
 
+bool has_tested_nothing(const NightReport& night) {
+  return !is_night_off(night) && std::ranges::none_of(night.runs, [](const NightRun& one) {
+    return one.run.aborted.empty();
+  });
+}
+
+bool was_stopped_by_hand(const NightReport& night) {
+  return night.ended_by == NotRun::stopped && night.why.empty();
+}
+
 void judge_night(NightReport& night) {
   night.outcome = NightOutcome::idle;
   const auto take = [&night](NightOutcome outcome) {
@@ -144,12 +168,20 @@ void judge_night(NightReport& night) {
                         : NightOutcome::slower;
   if (was_unfit_for_tests(night)) take(NightOutcome::unwell);
   if (night.ended_by == NotRun::left_dirty) take(NightOutcome::dirty);
-  if (night.ended_by == NotRun::not_begun || could_not_even_rehearse(night))
+  if (night.ended_by == NotRun::not_begun || night.ended_by == NotRun::killed ||
+      could_not_even_rehearse(night))
     take(NightOutcome::inconclusive);
   // An unfit cluster has errors by nature, and keeps its own outcome.
   if (!was_unfit_for_tests(night) && !rules_with_errors(night).empty())
     take(NightOutcome::violated);
   if (standby_failed(night)) take(NightOutcome::violated);
+}
+
+void judge_killed_night(NightReport& night, const Text& why) {
+  night.ended_by = NotRun::killed;
+  night.why = why;
+  if (night.users) night.users.emplace();
+  judge_night(night);
 }
 
 std::vector<std::string> slower_scenarios(const NightReport& night) {
@@ -179,11 +211,16 @@ std::vector<std::string> bad_news(const NightReport& night) {
   for (const std::string& scenario : slower_scenarios(night)) news.push_back(scenario + " slower");
   for (const std::string& scenario : no_longer_survived(night))
     news.push_back(scenario + " not-survived");
-  for (const NightRun& run : night.runs)
-    if (const NightOutcome outcome = outcome_of_run(run.run); outcome != NightOutcome::good)
-      news.push_back(run.run.scenario + " " + std::string(name_of(outcome)));
-  if (was_unfit_for_tests(night) || night.ended_by == NotRun::left_dirty ||
-      night.ended_by == NotRun::not_begun)
+  for (const NightRun& one : night.runs) {
+    if (!one.is_bad()) continue;
+    const RunSummary& run = one.run;
+    news.push_back(fmt::format("{} {}", run.scenario, name_of(outcome_of_run(run))));
+    for (const std::string& check : run.failed) news.push_back(run.scenario + " fails:" + check);
+  }
+  if (night.are_users_harmed())
+    news.push_back(fmt::format("{}{}", kUsersNews, name_of(night.users->state)));
+  if (night.ended_by && (was_unfit_for_tests(night) || night.ended_by == NotRun::left_dirty ||
+                         night.ended_by == NotRun::not_begun))
     news.emplace_back(name_of(*night.ended_by));
   if (standby_failed(night)) news.push_back(std::string(kNightRehearsal) + " no-standby");
   if (could_not_even_rehearse(night))

@@ -16,6 +16,7 @@
 
 #include "harness/analysis/night/plan.h"
 #include "harness/analysis/table/select.h"
+#include "harness/execution/facts/users.h"
 #include "harness/foundation/core/exit_code.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/named.h"
@@ -56,6 +57,11 @@ struct NightRun {
   bool can_be_accepted = false;  // it is news, and to_accept() has an entry for it
   // When the cluster last survived this fault, if it no longer does; else empty.
   std::string last_survived_utc = {};
+  // Checks that fail, and did not in the scenario's last run that counts. None if it is accepted.
+  std::vector<std::string> newly_failed = {};
+
+  bool is_bad() const;  // it has not passed, and is worse than the owner accepted
+  bool has_new_loss() const;
 };
 // A scenario's last two nights were its slowest, so it was rerun and compared.
 struct NightDoubt {
@@ -92,6 +98,8 @@ struct NightFinding {
 };
 inline constexpr std::string_view kFindingNews = "check:";
 
+inline constexpr std::string_view kUsersNews = "users:";
+
 struct NightReport {
   int schema_version = 1;
   std::string night_id;  // the folder's name
@@ -101,7 +109,8 @@ struct NightReport {
   NightOutcome outcome = NightOutcome::inconclusive;  // until it has ended
   // Why nothing ran, or why it ended early: one reason for all remaining runs.
   std::optional<NotRun> ended_by;
-  Text why;  // details from a node or the program
+  Text why;                         // details from a node or the program
+  std::optional<UsersState> users;  // at its end; none: there is no service
   int nights_for_all = 1;
   std::vector<NightRun> runs;  // in run order
   std::vector<NightDoubt> doubts;
@@ -119,7 +128,16 @@ struct NightReport {
   std::vector<std::string> finished;   // runs whose pending rest this night has done
   // Recipient -> the bad news that it has received, in this night or an earlier one.
   std::map<std::string, std::vector<std::string>> told;
-  std::vector<std::string> not_told;  // recipients that could not be reached
+  std::vector<std::string> not_told;             // recipients that could not be reached
+  std::map<std::string, std::string> heard_utc;  // when each recipient last got a message
+
+  // For the message; not stored.
+  std::filesystem::path folder;  // empty: it has none
+  std::filesystem::path cluster_file;
+  std::string run_to_heal;
+  Text first_aid;  // what `check` advises first
+
+  bool are_users_harmed() const { return users && users->are_harmed(); }
 };
 
 inline constexpr const char* kNightFile = "night.json";
@@ -139,8 +157,14 @@ bool standby_failed(const NightReport& night);
 std::vector<std::string> rules_with_errors(const NightReport& night);
 // Nothing ran because nothing was due.
 bool is_night_off(const NightReport& night);
+// No run reached its end, although one was due.
+bool has_tested_nothing(const NightReport& night);
+// Ctrl-C: whoever pressed it knows. Any other stop has a `why`.
+bool was_stopped_by_hand(const NightReport& night);
 // Sets `outcome` by what ran and what ended it.
 void judge_night(NightReport& night);
+// For a night that never wrote its end.
+void judge_killed_night(NightReport& night, const Text& why);
 // Scenarios that this night confirmed to be slower.
 std::vector<std::string> slower_scenarios(const NightReport& night);
 // Those whose fault the cluster used to survive, and no longer does.

@@ -8,12 +8,18 @@ namespace {
 void night_run_fields(JsonFields& fields, NightRun& one) {
   ending_fields(fields, one.run);
   fields("news", one.news);
+  fields.if_set("newly_failed", one.newly_failed);
   fields("since", one.since_utc);
   fields("longer_since", one.longer_since_utc);
   fields("can_be_accepted", one.can_be_accepted);
   fields.or_null("last_survived", one.last_survived_utc);
   fields("outage_before_ms", one.outage_before);
   optional_message_field(fields, "aborted", one.run.aborted);
+}
+
+void night_users_fields(JsonFields& fields, UsersState& users) {
+  fields("state", users.state);
+  message_field(fields, "why", users.why);
 }
 
 void doubt_fields(JsonFields& fields, NightDoubt& doubt) {
@@ -57,6 +63,7 @@ void json_fields(JsonFields& fields, NightReport& night) {
   fields.or_null("ended", night.ended_utc);
   fields("ended_by", night.ended_by);
   fields("why", night.why);
+  fields.if_set("users", night.users, night_users_fields);
   fields("night_before", night.night_before);
   fields("night_before_cut", night.night_before_cut);
   fields("finished", night.finished);
@@ -72,6 +79,7 @@ void json_fields(JsonFields& fields, NightReport& night) {
   fields("changes", night.changes);
   fields("told", night.told);
   fields("not_told", night.not_told);
+  fields.if_set("heard", night.heard_utc);
   // What a node or the program said has no message.
   const Json* const input = fields.input();
   if (input != nullptr ? input->contains("why_message") : night.why.id != Msg::name_only)
@@ -81,6 +89,7 @@ void json_fields(JsonFields& fields, NightReport& night) {
 
 NightReport night_from(const Json& json, const std::filesystem::path& night_folder) {
   auto night = json_as<NightReport>(json);
+  night.folder = night_folder;
   night.night_id = night_folder.filename().string();
   for (NightRun& one : night.runs) {
     one.run.folder = (night_folder.parent_path() / one.run.run_id).string();

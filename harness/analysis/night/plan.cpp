@@ -36,7 +36,7 @@ int nights_at(Nanos all, const std::optional<Nanos>& budget) {
 }  // namespace
 
 NameTable<NotRun> enum_names(NotRun /*reason*/) {
-  static constexpr std::array<Named<NotRun>, 13> kNotRun{{
+  static constexpr std::array<Named<NotRun>, 15> kNotRun{{
       {NotRun::over_budget, "over-budget", Msg::ni_why_over_budget},
       {NotRun::never_fits, "never-fits", Msg::ni_why_never_fits},
       {NotRun::not_due, "not-due", Msg::ni_why_not_due},
@@ -47,6 +47,8 @@ NameTable<NotRun> enum_names(NotRun /*reason*/) {
       {NotRun::unwell, "unwell", Msg::ni_why_unwell},
       {NotRun::postponed, "postponed", Msg::ni_why_postponed},
       {NotRun::unreachable, "unreachable", Msg::ni_why_unreachable},
+      {NotRun::locked_out, "locked-out", Msg::ni_why_locked_out},
+      {NotRun::killed, "killed", Msg::ni_why_killed},
       {NotRun::left_dirty, "left-dirty", Msg::ni_why_left_dirty},
       {NotRun::not_possible, "not-possible", Msg::ni_why_not_possible},
       {NotRun::not_begun, "not-begun", Msg::ni_why_not_begun},

@@ -52,6 +52,8 @@ enum class NotRun {
   unwell,        // the cluster was not fit for a test
   postponed,     // the service was in maintenance mode, or a node was changing packages
   unreachable,   // no node could be reached: the network in between, or all of them
+  locked_out,    // a node or the service turns this machine away, or refuses its login
+  killed,        // the nightly run was killed, or crashed
   left_dirty,    // a run before it left something on a node
   not_possible,  // not on this cluster
   not_begun      // Ernstfall itself failed

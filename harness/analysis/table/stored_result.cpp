@@ -177,6 +177,7 @@ RunSummary summary_of(const Json& result) {
   for (const Json& check : json_at(result, {"checks"})) {
     const std::string name = text_of(check, "name");
     if (text_of(check, "verdict") == name_of(Verdict::unknown)) run.not_judged.push_back(name);
+    if (text_of(check, "verdict") == name_of(Verdict::fail)) run.failed.push_back(name);
     if (name == kRehearsal.name) run.rehearsal = rehearsal_in_result(result, check);
   }
   take_outages(run, result);
@@ -185,6 +186,7 @@ RunSummary summary_of(const Json& result) {
   JsonFields rpo(json_at(result, {"rpo"}));
   rpo("lost", run.lost);
   rpo("stuck", run.unreadable);
+  rpo("unaudited", run.not_read);
   rpo("seen_on", run.loss_seen);
   take_impact(run, result);
   return run;

@@ -52,6 +52,7 @@ void json_fields(JsonFields& fields, RunSummary& run) {
   fields("all_outages_ms", run.all_outages);
   fields("survived", run.survived);
   fields("unreadable", run.unreadable);
+  fields.if_set("not_read", run.not_read);
   fields.if_set("loss_seen_on", run.loss_seen);
   fields.if_set("way_back_ms", run.way_back_ms);
   fields.if_set("rehearsal", run.rehearsal);
@@ -65,6 +66,7 @@ void ending_fields(JsonFields& fields, RunSummary& run) {
   fields("duration_s", run.duration_s);
   fields("why", run.why);
   fields("not_judged", run.not_judged);
+  fields.if_set("failed", run.failed);
   fields("aborted", run.aborted);
 }
 

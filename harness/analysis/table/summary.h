@@ -53,6 +53,7 @@ struct RunSummary {
   Text aborted;                         // why it ended early
   std::string why;                      // in English
   std::vector<std::string> not_judged;  // checks whose verdict is unknown
+  std::vector<std::string> failed;      // checks that have failed
   ClusterClass cluster_class = ClusterClass::unknown;
   std::optional<Acceptance> accepted;
 
@@ -69,6 +70,7 @@ struct RunSummary {
   std::optional<double> latency_during_ms;
   std::uint64_t lost = 0;        // acknowledged writes
   std::uint64_t unreadable = 0;  // likewise, and not among the lost
+  std::uint64_t not_read = 0;    // likewise; nobody knows whether they are there
   LossSeen loss_seen = LossSeen::on_cluster;
   std::optional<PastRehearsal> rehearsal;
 
@@ -79,6 +81,7 @@ struct RunSummary {
   std::string product;           // as the service names itself
   std::vector<CrashCost> crash_costs;
 
+  std::uint64_t lost_or_unreadable() const { return lost + unreadable; }
   const OutageValue& longest_outage() const { return longer_outage ? *longer_outage : outage; }
   // What the run cost its users at most; none: an outage has no known end.
   std::optional<double> cost_ms() const;

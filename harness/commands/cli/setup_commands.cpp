@@ -129,6 +129,9 @@ void add_notify(const Commands& commands) {
                        "--cluster home.yaml --test", "0 every notification was delivered"});
   add_cluster_options(*command, options->cluster);
   command->add_flag("--test", options->test, "send a test message to every recipient");
+  // These two are for the unit and for a nightly run's watcher, so the help leaves them out.
+  command->add_option("--after-night", options->after_night)->group("");
+  command->add_option("--pid", options->pid)->group("");
   add_language_option(*command, options->language);
 }
 

@@ -4,8 +4,11 @@
 #include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/night/night_heal.h"
+#include "harness/commands/night/night_look.h"
 #include "harness/commands/night/night_run.h"
 #include "harness/commands/night/night_tell.h"
+#include "harness/commands/night/night_watch.h"
+#include "harness/commands/night/outbox.h"
 #include "harness/commands/none_fits.h"
 #include "harness/commands/run/awake.h"
 #include "harness/commands/setup/twin_lab.h"
@@ -81,18 +84,50 @@ Status check_something_runs(const Cluster& cluster, const std::vector<Scenario>&
                                               : "is not added to --scenarios");
 }
 
-// A wrong choice must neither pass for a good night, nor leave an earlier run's fault in place.
-Result<std::vector<Scenario>> chosen_or_told(const Cluster& cluster,
-                                             const NightSettings& settings) {
-  auto scenarios = night_scenarios(cluster, settings);
-  const Status chosen = scenarios.and_then(
-      [&](const auto& all) { return check_something_runs(cluster, all, settings); });
-  if (chosen) return scenarios;
-  if (!settings.dry_run && check_consent(cluster, settings.consent)) {
-    warn_on(heal_earlier_runs(cluster, settings, stop_on_signals()));
-    tell_failure(cluster, chosen.error(), settings.output.language);
+Result<Cluster> night_cluster(const NightSettings& settings) {
+  return settings.on_twin ? vetted(open_twin(settings.cluster.file), settings)
+                          : open_as_it_stands(settings);
+}
+
+Result<std::vector<Scenario>> scenarios_of_night(const Cluster& cluster, NightSettings& settings) {
+  settings.faults = cluster.nights.value_or(NightsConfig()).faults;
+  ERNSTFALL_TRY(std::vector<Scenario> scenarios, night_scenarios(cluster, settings));
+  ERNSTFALL_CHECK(check_something_runs(cluster, scenarios, settings));
+  return scenarios;
+}
+
+Result<ExitCode> plan_night(NightSettings& settings) {
+  ERNSTFALL_TRY(const Cluster cluster, night_cluster(settings));
+  ERNSTFALL_TRY(const std::vector<Scenario> scenarios, scenarios_of_night(cluster, settings));
+  if (!settings.dry_run) ERNSTFALL_CHECK(check_consent(cluster, settings.consent));
+  ERNSTFALL_CHECK(print_night_plan(cluster, scenarios, settings));
+  return ExitCode::pass;
+}
+
+// Every way out of this decides about a message to `owner`.
+Result<ExitCode> run_and_tell(const Cluster& owner, NightSettings& settings) {
+  const Messenger messenger(owner, settings.output.language);
+  const auto cluster = night_cluster(settings);
+  if (!cluster) {
+    messenger.tell_failure(cluster.error());
+    return tl::unexpected(cluster.error());
   }
-  return tl::unexpected(chosen.error());
+  const std::stop_token stop = stop_on_signals();
+  const auto scenarios = scenarios_of_night(*cluster, settings);
+  if (!scenarios) {
+    // A wrong choice must neither hide an outage, nor leave an earlier run's fault in place.
+    warn_on(heal_earlier_runs(*cluster, settings, stop));
+    NightReport night;
+    if (!owner.notify.empty() && !settings.on_twin)
+      look_at_cluster(night, *cluster, *settings.world, stop);
+    messenger.tell_failure(scenarios.error(), night);
+    return tl::unexpected(scenarios.error());
+  }
+  const auto awake = stay_awake();
+  ERNSTFALL_TRY(const NightReport report, run_night(*cluster, *scenarios, settings, stop));
+  settings.output.print(report);
+  settings.output.print_path(report.folder / "night.html");
+  return exit_code_for(report);
 }
 
 }  // namespace
@@ -100,23 +135,19 @@ Result<std::vector<Scenario>> chosen_or_told(const Cluster& cluster,
 Result<ExitCode> night_on_cluster(NightSettings settings) {
   if (settings.on_twin && settings.cluster.file.empty())
     return fail(Errc::usage, "--on-twin needs --cluster FILE");
-  ERNSTFALL_TRY(const Cluster cluster, settings.on_twin
-                                           ? vetted(open_twin(settings.cluster.file), settings)
-                                           : open_as_it_stands(settings));
-  settings.faults = cluster.nights.value_or(NightsConfig()).faults;
-  ERNSTFALL_TRY(const std::vector<Scenario> scenarios, chosen_or_told(cluster, settings));
-  if (settings.dry_run) {
-    ERNSTFALL_CHECK(print_night_plan(cluster, scenarios, settings));
-    return ExitCode::pass;
-  }
-  ERNSTFALL_CHECK(check_consent(cluster, settings.consent));
-  const std::stop_token stop = stop_on_signals();
-  const auto awake = stay_awake();
-  ERNSTFALL_TRY(const NightReport report, run_night(cluster, scenarios, settings, stop));
-  settings.output.print(report);
-  settings.output.print_path(
-      (fs::absolute(settings.runs) / report.night_id / "night.html").lexically_normal());
-  return exit_code_for(report);
+  const auto valid = read_cluster(settings.cluster);
+  // Without consent somebody is trying it by hand, and reads the error. A staging copy needs none.
+  const bool is_meant = settings.consent.yes ||
+                        (valid && (settings.on_twin || check_consent(*valid, settings.consent)));
+  if (settings.dry_run || !is_meant) return plan_night(settings);
+  if (valid) remember_recipients(*valid);
+  const Cluster owner = valid ? *valid : recipients_of(settings.cluster.file);
+  if (owner.notify.empty()) return run_and_tell(owner, settings);
+  settings.invocation = new_invocation();
+  NightWatch watch(owner.source, settings.invocation, settings.output.language);
+  auto ended = run_and_tell(owner, settings);
+  watch.dismiss();
+  return ended;
 }
 
 }  // namespace ernstfall

@@ -27,7 +27,8 @@ void heal(const fs::path& run, const Cluster& cluster, const NightSettings& sett
       .world = settings.world,
       .tell =
           [&](const Text& why, const fs::path& folder) {
-            return tell_emergency(cluster, folder, why, settings.output.language);
+            return Messenger(cluster, settings.output.language, *settings.world)
+                .tell_emergency(folder, why);
           }};
   const JournalState owed = read_journal(run).value_or(JournalState());
   if (owed.is_pending() && !check_window_now(cluster)) return;

@@ -11,18 +11,19 @@
 #include "harness/analysis/table/read_rows.h"
 #include "harness/analysis/trend/doubt.h"
 #include "harness/analysis/trend/trend.h"
-#include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/launch/catalogue.h"
+#include "harness/commands/launch/signals.h"
 #include "harness/commands/limits/limits_page.h"
 #include "harness/commands/night/night_heal.h"
+#include "harness/commands/night/night_look.h"
 #include "harness/commands/night/night_tell.h"
+#include "harness/commands/night/outbox.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/run/run_missing.h"
 #include "harness/execution/inject/journal.h"
 #include "harness/execution/run/guards/expected_targets.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/run_folder.h"
-#include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/stored.h"
@@ -37,38 +38,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr Nanos kAskMax = std::chrono::seconds(10);  // scaled
-
 std::string now_utc() {
   return format_utc(wall_now());
-}
-
-// Why a run could not start, in a night's terms. Preflight judges the cluster: what it
-// cannot reach, or finds unfit, is not tested, and neither is anything after it.
-NotRun why_not_begun(const Error& error) {
-  switch (error.code) {
-    case Errc::busy:
-      return NotRun::busy;
-    case Errc::postponed:
-      return NotRun::postponed;
-    case Errc::cancelled:
-      return NotRun::stopped;
-    case Errc::unreachable:
-    case Errc::timeout:
-    case Errc::auth:
-    case Errc::host_key:
-      return NotRun::unwell;
-    case Errc::usage:
-    case Errc::refused:
-    case Errc::unsupported:
-      return NotRun::not_possible;
-    case Errc::io:
-    case Errc::corrupt:
-    case Errc::protocol:
-    case Errc::internal:
-      break;
-  }
-  return NotRun::not_begun;
 }
 
 bool found_nothing_steady(Msg why) {
@@ -88,6 +59,15 @@ class NightInProgress {
       : cluster_(cluster), settings_(settings), stop_(stop) {}
 
   Result<NightReport> go(const std::vector<Scenario>& scenarios) {
+    const Status done = run_all(scenarios);
+    if (done) return night_;
+    look();
+    messenger_.tell_failure(done.error(), night_);
+    return tl::unexpected(done.error());
+  }
+
+ private:
+  Status run_all(const std::vector<Scenario>& scenarios) {
     // This comes before anything is written, because the disk may be full.
     ERNSTFALL_TRY(EarlierRunsHealed healed, heal_earlier_runs(cluster_, settings_, stop_));
     night_.finished = std::move(healed.finished);
@@ -99,7 +79,7 @@ class NightInProgress {
     ERNSTFALL_CHECK(open(table_.nights));
     faults_due_ = faults_are_due(settings_.faults, table_.nights, night_.started_utc);
     ERNSTFALL_CHECK(look_before());
-    tell_first();
+    if (!night_.ended_by) messenger_.tell_begin(night_);
     run_check();
     look_at_limits(scenarios);
     ERNSTFALL_CHECK(take_turns());
@@ -108,21 +88,21 @@ class NightInProgress {
     warn_on(renew_emergency_page());
     if (!settings_.metrics.empty())
       warn_on(write_night_metrics(settings_.metrics, night_, table_.runs, limits_));
-    tell_end(cluster_, night_, before_ ? &*before_ : nullptr, language_, stop_);
-    warn_on(write_report(folder_, "night", night_, language_));
+    messenger_.tell_end(night_, before_ ? &*before_ : nullptr);
+    warn_on(write_report(night_.folder, "night", night_, language_));
     // The memory learns of tonight's results before anybody deletes their folders.
     warn_on(open_memory(settings_.runs));
     table_.nights.push_back(night_);
     warn_on(write_trend_page(settings_.runs, trend_of(table_, now_utc()), language_));
-    return night_;
+    return {};
   }
 
- private:
   Status open(const std::vector<NightReport>& nights) {
     const RunClock clock;
-    ERNSTFALL_TRY(folder_, make_unique_folder(settings_.runs,
-                                              format_utc_compact(clock.wall_base) + "-night"));
-    night_.night_id = folder_.filename().string();
+    ERNSTFALL_TRY(
+        night_.folder,
+        make_unique_folder(settings_.runs, format_utc_compact(clock.wall_base) + "-night"));
+    night_.night_id = night_.folder.filename().string();
     night_.cluster = cluster_.name;
     night_.started_utc = format_utc(clock.wall_base);
     night_.nights_for_all =
@@ -132,10 +112,23 @@ class NightInProgress {
       night_.night_before = before_->night_id;
       night_.night_before_cut = before_->ended_utc.empty();
       night_.told = before_->told;  // a night that is killed forgets nothing
+      night_.heard_utc = before_->heard_utc;
       carry_findings(night_, *before_);
+      if (night_.night_before_cut && before_->ended_by != NotRun::killed)
+        messenger_.tell_later(*before_);
     }
-    fmt::print(stderr, "{}\n", folder_.string());
-    ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
+    // The first week begins with the first nightly run.
+    for (const std::string& name : notifier_names(cluster_.notify))
+      night_.heard_utc.try_emplace(name, (nights.empty() ? night_ : nights.front()).started_utc);
+    if (cluster_.service && !settings_.on_twin) night_.users.emplace();
+    if (!settings_.invocation.empty())
+      change_outbox(settings_.on_twin ? fs::path(settings_.cluster.file) : cluster_.source,
+                    [this](Outbox& outbox) {
+                      outbox.invocation = settings_.invocation;
+                      outbox.folder = night_.folder.string();
+                    });
+    fmt::print(stderr, "{}\n", night_.folder.string());
+    ERNSTFALL_CHECK(write_report(night_.folder, "night", night_, language_));
     return {};
   }
 
@@ -148,6 +141,7 @@ class NightInProgress {
       return {};
     }
     if (const std::string owed = find_unhealed_run(settings_.runs, cluster_.name); !owed.empty()) {
+      night_.run_to_heal = fs::absolute(owed).string();
       end(NotRun::left_dirty, unhealed_ + "ernstfall heal " + shell_quote_word(owed));
       return {};
     }
@@ -156,25 +150,34 @@ class NightInProgress {
     return {};
   }
 
-  void tell_first() {
-    if (before_ && !before_->not_told.empty()) {
-      tell_again(cluster_, *before_, language_, stop_);
-      warn_on(
-          write_report(folder_.parent_path() / before_->night_id, "night", *before_, language_));
-    }
-    if (!night_.ended_by) tell_begin(cluster_, night_, language_, stop_);
+  // A staging copy has no users, and another run's fault would pass for an outage.
+  std::optional<LintReport> look() {
+    if (settings_.on_twin || night_.ended_by == NotRun::busy) return std::nullopt;
+    return look_at_cluster(night_, cluster_, *settings_.world, stop_);
   }
 
   void run_check() {
-    if (night_.ended_by || settings_.on_twin) return;
-    fmt::print(stderr, "-- check\n");
+    if (!settings_.on_twin) fmt::print(stderr, "-- check\n");
     warn_on(check_ignored_rules(cluster_));
-    const auto report = check_until_fit(cluster_, {}, {}, stop_, *settings_.world);
-    warn_on(report);
-    if (!report || stop_.stop_requested()) return;
+    const std::optional<LintReport> report = look();
+    if (!report || night_.ended_by) return;
     take_findings(night_, *report);
     note_move(night_, report->situation, cluster_);
     check_ = *report;
+    // A run waits for the end of a maintenance.
+    if (night_.are_users_harmed() && night_.users->state != Users::maintenance)
+      end(NotRun::unwell, night_.users->why);
+  }
+
+  // The title is about the users as the tests have left them.
+  void look_again() {
+    if (begun_ != SteadyTime()) look();
+    if (night_.ended_by == NotRun::stopped &&
+        exit_code_after_signals(ExitCode::pass) == ExitCode::terminated)
+      night_.why = Msg::ni_terminated;
+    if (night_.ended_by != NotRun::unwell) return;
+    const NotRun reason = whose_trouble(night_, cluster_, *settings_.world, stop_);
+    blame(night_, reason, before_ ? *before_ : NightReport());
   }
 
   // In an outage the page of the last good night is the one that is needed.
@@ -245,7 +248,7 @@ class NightInProgress {
         run.can_be_accepted = !is_accepted(run.run.accepted) &&
                               to_accept(made->loaded.report, now_utc().substr(0, 10)).has_value();
       }
-      warn_on(write_report(folder_, "night", night_, language_));
+      warn_on(write_report(night_.folder, "night", night_, language_));
       return Status();
     };
     ERNSTFALL_CHECK(run_missing(cluster_, request_, {next, take}, stop_));
@@ -286,7 +289,7 @@ class NightInProgress {
 
   const Scenario* begin(const NightTurn& turn) {
     fmt::print(stderr, "-- {}\n", turn.scenario->name);
-    tell_run(cluster_, night_, turn.scenario->name, as_of_now(turn).cost.time, language_, stop_);
+    messenger_.tell_run(night_, turn.scenario->name, as_of_now(turn).cost.time);
     if (const auto& allowed = settings_.budget.outage)
       request_.outage_left = *allowed - spent_.outage;
     begun_ = steady_now();
@@ -307,6 +310,7 @@ class NightInProgress {
     fmt::print(stderr, "-- {}: {}\n", scenario.name, name_of(report.verdict));
     if (!made.summary) return not_begun(scenario, made.summary.error());
     if (report.verdict == RunVerdict::dirty) {
+      night_.run_to_heal = made.folder.string();
       end(NotRun::left_dirty, what_is_left(report));
     } else if (read_journal(made.folder).value_or(JournalState()).is_watched()) {
       // The order could arrive in the middle of the next fault.
@@ -323,18 +327,8 @@ class NightInProgress {
     return std::nullopt;
   }
 
-  // If no node answers, the network may be down, which says nothing about the cluster.
-  bool reaches_nobody() const {
-    const auto nodes = NodeSet::open(cluster_, *settings_.world);
-    if (!nodes) return false;
-    const ClusterFacts now = observe_cluster(**nodes, StateDepth::health,
-                                             Deadline::after(cluster_.scaled(kAskMax)), stop_);
-    return now.unreachable().size() == cluster_.nodes.size();
-  }
-
   NightPassedOver not_begun(const Scenario& scenario, const Error& error) {
     NotRun reason = why_not_begun(error);
-    if (reason == NotRun::unwell && reaches_nobody()) reason = NotRun::unreachable;
     if (stop_.stop_requested()) reason = NotRun::stopped;
     const std::string why = reason == NotRun::stopped ? std::string() : to_string(error);
     fmt::print(stderr, "!  {}: {}\n", scenario.name, to_string(error));
@@ -343,6 +337,7 @@ class NightInProgress {
   }
 
   void close(std::size_t runs_before) {
+    look_again();
     const auto too_late = [](const NightPassedOver& one) { return one.reason == NotRun::window; };
     if (!night_.ended_by && night_.runs.empty() &&
         std::ranges::any_of(night_.passed_over, too_late))
@@ -354,7 +349,7 @@ class NightInProgress {
     std::vector<fs::path> folders;
     for (const NightRun& run : night_.runs) folders.emplace_back(run.run.folder);
     if (folders.empty()) return;
-    warn_on(write_report(folder_, "overview",
+    warn_on(write_report(night_.folder, "overview",
                          overview_of(rows_of_folders(folders, catalogue()), catalogue()),
                          language_));
   }
@@ -363,7 +358,7 @@ class NightInProgress {
   const NightSettings& settings_;
   const std::stop_token& stop_;
   Language language_ = settings_.output.language;
-  fs::path folder_;
+  Messenger messenger_{cluster_, language_, *settings_.world, stop_};
   NightReport night_;
   LintReport check_;
   std::optional<NightReport> before_;
@@ -382,17 +377,15 @@ class NightInProgress {
 Result<NightReport> run_night(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                               const NightSettings& settings, const std::stop_token& stop) {
   const auto told = [&](const Error& why) {
-    tell_failure(cluster, why, settings.output.language);
+    Messenger(cluster, settings.output.language, *settings.world).tell_failure(why);
     return tl::unexpected(why);
   };
   const auto lock = cluster_lock_path(cluster, ".night").and_then(FileLock::try_lock);
   if (!lock) return told(lock.error());
   if (!*lock)
-    return fail(Errc::unreachable, "another nightly run is in progress on cluster {}",
-                cluster.name);
-  auto night = NightInProgress(cluster, settings, stop).go(scenarios);
-  if (!night) return told(night.error());
-  return night;
+    return told(
+        fail(Errc::busy, "another nightly run is in progress on cluster {}", cluster.name).value());
+  return NightInProgress(cluster, settings, stop).go(scenarios);
 }
 
 }  // namespace ernstfall

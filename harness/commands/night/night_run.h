@@ -17,6 +17,7 @@ struct NightSettings : RunRequest {
   NightBudget budget;
   NightsConfig::Faults faults = NightsConfig::Faults::nightly;
   bool on_twin = false;
+  std::string invocation;  // by which its watcher knows it; empty: it has none
 };
 
 // Until the hours end in which the cluster allows runs; none: they never end.
@@ -28,8 +29,8 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
                         const NightSettings& settings);
 
 // Ends early when stopped, when a run leaves something on a node, and when the cluster is not fit
-// for a test, which is a result and no error. Errors: no night was begun; Errc::unreachable: another
-// one is in progress on this cluster.
+// for a test, which is a result and no error. Errors, of which the owner is told too: this machine
+// has failed; Errc::busy: another one is in progress on this cluster.
 Result<NightReport> run_night(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                               const NightSettings& settings, const std::stop_token& stop);
 

@@ -6,12 +6,12 @@
 #include <algorithm>
 
 #include "harness/analysis/night/tell.h"
-#include "harness/execution/notify/notify.h"
+#include "harness/commands/night/outbox.h"
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
 #include "harness/foundation/lang/messages.h"
-#include "reports/pages/night_words.h"
+#include "reports/pages/night_message.h"
 
 namespace ernstfall {
 namespace {
@@ -24,22 +24,14 @@ system_clock::time_point time_of(const std::string& utc) {
       std::chrono::milliseconds(seconds ? static_cast<std::int64_t>(*seconds * 1000) : 0));
 }
 
-std::vector<std::size_t> who_wants(const Cluster& cluster, NotifyConfig::Event event) {
-  std::vector<std::size_t> whom;
-  for (std::size_t i = 0; i < cluster.notify.size(); ++i)
-    if (contains(cluster.notify[i].on, event)) whom.push_back(i);
-  return whom;
-}
-
 Notice notice_of(const NightReport& night, NotifyConfig::Event event, Language language) {
   Notice notice;
   notice.event = event;
   notice.cluster = night.cluster;
   notice.from = time_of(night.started_utc);
-  notice.until = time_of(night.ended_utc);
+  notice.until = night.ended_utc.empty() ? wall_now() : time_of(night.ended_utc);
   notice.night = night.night_id;
   notice.title = night_title(night, language);
-  notice.text = night_text(night, language);
   notice.exit_code = static_cast<int>(exit_code_for(night));
   for (const NightRun& run : night.runs)
     if (const auto longest_ms = run.run.longest_outage().upper_ms)
@@ -47,121 +39,144 @@ Notice notice_of(const NightReport& night, NotifyConfig::Event event, Language l
   return notice;
 }
 
-Notice notice_of_now(const Cluster& cluster, NotifyConfig::Event event, ExitCode exit_code) {
-  Notice notice;
-  notice.event = event;
-  notice.cluster = cluster.name;
-  notice.from = notice.until = wall_now();
-  notice.exit_code = static_cast<int>(exit_code);
-  return notice;
+// The title without the cluster's name.
+UndeliveredMessage undelivered_of(const NightReport& night, const std::string& recipient,
+                                  Language language) {
+  return {recipient, night.started_utc,
+          night_title(night, language).substr(night.cluster.size() + 2)};
 }
 
-// Returns the recipients that were not reached. A stop cancels retries, but not the first try.
-std::vector<std::size_t> tell_all(const Cluster& cluster, const std::vector<std::size_t>& whom,
-                                  const Notice& notice, bool only_once,
-                                  const std::stop_token& stop) {
-  const bool once = only_once || stop.stop_requested();
-  const std::vector<Status> told = in_parallel(whom, [&](std::size_t who) {
-    return tell(cluster.notify[who], notice, once ? NotifyPauses() : usual_pauses(),
-                once ? std::stop_token() : stop);
-  });
-  const std::vector<std::string> names = notifier_names(cluster.notify);
-  std::vector<std::size_t> missed;
-  for (std::size_t i = 0; i < whom.size(); ++i) {
-    if (told[i]) continue;
-    missed.push_back(whom[i]);
-    fmt::print(stderr, "!  could not notify {}: {}\n", names[whom[i]], to_string(told[i].error()));
-  }
-  return missed;
+std::vector<Text> undelivered_lines(const Outbox& outbox, const std::string& recipient) {
+  std::vector<Text> lines;
+  for (const UndeliveredMessage& one : outbox.undelivered)
+    if (one.recipient == recipient)
+      lines.push_back({Msg::notice_undelivered, {UtcValue{one.utc}, one.title}});
+  return lines;
 }
 
 }  // namespace
 
-void tell_begin(const Cluster& cluster, const NightReport& night, Language language,
-                const std::stop_token& stop) {
-  Notice notice = notice_of(night, NotifyConfig::Event::start, language);
-  notice.title = notice.text = say(language, Text(Msg::notice_start, {night.cluster}));
-  tell_all(cluster, who_wants(cluster, notice.event), notice, true, stop);
+Messenger::Letters Messenger::to_all_who_want(NotifyConfig::Event event,
+                                              const Notice& notice) const {
+  Letters letters;
+  for (std::size_t i = 0; i < names_.size(); ++i)
+    if (contains(cluster_.notify[i].on, event)) letters.emplace_back(i, notice);
+  return letters;
 }
 
-void tell_run(const Cluster& cluster, const NightReport& night, const std::string& scenario,
-              Nanos likely, Language language, const std::stop_token& stop) {
-  Notice notice = notice_of(night, NotifyConfig::Event::run, language);
+// A stop cancels retries, but not the first try.
+Argv Messenger::send(const Letters& letters, bool only_once) const {
+  const bool once = only_once || stop_.stop_requested();
+  const std::vector<Status> told = in_parallel(letters, [&](const Letters::value_type& letter) {
+    return tell(cluster_.notify[letter.first], letter.second,
+                once ? NotifyPauses() : usual_pauses(), once ? std::stop_token() : stop_, world_);
+  });
+  Argv missed;
+  for (std::size_t i = 0; i < letters.size(); ++i) {
+    if (told[i]) continue;
+    missed.push_back(names_[letters[i].first]);
+    fmt::print(stderr, "!  could not notify {}: {}\n", missed.back(), to_string(told[i].error()));
+  }
+  return missed;
+}
+
+void Messenger::tell_begin(const NightReport& night) const {
+  Notice notice = notice_of(night, NotifyConfig::Event::start, language_);
+  notice.title = notice.text = say(language_, Text(Msg::notice_start, {night.cluster}));
+  send(to_all_who_want(notice.event, notice), true);
+}
+
+void Messenger::tell_run(const NightReport& night, const std::string& scenario,
+                         Nanos likely) const {
+  Notice notice = notice_of(night, NotifyConfig::Event::run, language_);
   notice.title = notice.text =
-      say(language, Text(Msg::notice_run_begins, {scenario, night.cluster}));
+      say(language_, Text(Msg::notice_run_begins, {scenario, night.cluster}));
   notice.from = wall_now();
   notice.until = notice.from + std::chrono::duration_cast<system_clock::duration>(2 * likely);
-  notice.hosts = hosts_of(cluster);
-  tell_all(cluster, who_wants(cluster, notice.event), notice, true, stop);
+  notice.hosts = hosts_of(cluster_);
+  send(to_all_who_want(notice.event, notice), true);
 }
 
-void tell_end(const Cluster& cluster, NightReport& night, const NightReport* before,
-              Language language, const std::stop_token& stop) {
-  const std::vector<std::string> names = notifier_names(cluster.notify);
-  std::vector<std::size_t> whom;
-  for (std::size_t i = 0; i < names.size(); ++i)
-    if (is_told(cluster.notify[i], names[i], night, before)) whom.push_back(i);
-  std::vector<std::size_t> missed;
-  if (const auto event = event_of(night))
-    missed = tell_all(cluster, whom, notice_of(night, *event, language), false, stop);
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    const bool heard = contains(whom, i) && !contains(missed, i);
-    night.told[names[i]] = known_after(names[i], night, before, heard);
-    if (contains(missed, i)) night.not_told.push_back(names[i]);
+void Messenger::tell_end(NightReport& night, const NightReport* before) const {
+  if (names_.empty()) return;
+  night.cluster_file = std::filesystem::absolute(cluster_.source);
+  const Outbox waiting = read_outbox(cluster_.source);
+  const auto event = event_of(night);
+  Letters letters;
+  for (std::size_t i = 0; event && i < names_.size(); ++i) {
+    std::vector<Text> more = undelivered_lines(waiting, names_[i]);
+    if (more.empty() && !is_told(cluster_.notify[i], names_[i], night, before)) continue;
+    if (is_week_over(cluster_.notify[i], names_[i], night)) more.emplace_back(Msg::notice_weekly);
+    letters.emplace_back(i, notice_of(night, *event, language_)).second.text =
+        night_text(night, language_, more);
   }
+  night.not_told = send(letters, false);
+  Argv reached;
+  for (std::size_t i = 0; i < names_.size(); ++i) {
+    const std::string& name = names_[i];
+    if (contains(letters, &Letters::value_type::first, i) && !contains(night.not_told, name))
+      reached.push_back(name);
+    night.told[name] = known_after(name, night, before, contains(reached, name));
+  }
+  for (const std::string& name : reached) night.heard_utc[name] = night.started_utc;
+  change_outbox(cluster_.source, [&](Outbox& outbox) {
+    std::erase_if(outbox.undelivered, [&reached](const UndeliveredMessage& one) {
+      return contains(reached, one.recipient);
+    });
+    if (event != NotifyConfig::Event::good)
+      for (const std::string& name : night.not_told)
+        outbox.keep(undelivered_of(night, name, language_));
+    outbox.note_decided(night.night_id);
+  });
 }
 
-void tell_again(const Cluster& cluster, NightReport& before, Language language,
-                const std::stop_token& stop) {
-  const auto event = event_of(before);
-  if (before.not_told.empty() || !event) return;
-  const std::vector<std::string> names = notifier_names(cluster.notify);
-  std::vector<std::size_t> whom;
-  for (std::size_t i = 0; i < names.size(); ++i)
-    if (contains(before.not_told, names[i])) whom.push_back(i);
-  const std::vector<std::size_t> missed =
-      tell_all(cluster, whom, notice_of(before, *event, language), true, stop);
-  before.not_told.clear();
-  for (const std::size_t i : whom)
-    if (!contains(missed, i))
-      before.told[names[i]] = bad_news(before);
-    else
-      before.not_told.push_back(names[i]);
+void Messenger::tell_later(NightReport night) const {
+  if (names_.empty() || contains(read_outbox(cluster_.source).decided, night.night_id)) return;
+  judge_killed_night(night, {});
+  change_outbox(cluster_.source, [&](Outbox& outbox) {
+    for (std::size_t i = 0; i < names_.size(); ++i)
+      if (contains(cluster_.notify[i].on, NotifyConfig::Event::bad))
+        outbox.keep(undelivered_of(night, names_[i], language_));
+    outbox.note_decided(night.night_id);
+  });
 }
 
-bool tell_emergency(const Cluster& cluster, const std::filesystem::path& run_folder,
-                    const Text& why, Language language) {
-  Notice notice = notice_of_now(cluster, NotifyConfig::Event::dirty, ExitCode::dirty);
-  const std::vector<std::size_t> whom = who_wants(cluster, notice.event);
+void Messenger::tell_failure(const Error& why, NightReport night) const {
+  night.cluster = cluster_.name;
+  night.ended_utc = format_utc(wall_now());
+  if (night.started_utc.empty()) night.started_utc = night.ended_utc;
+  if (!night.users) night.users.emplace();
+  night.ended_by = why.code == Errc::busy ? NotRun::busy : NotRun::not_begun;
+  night.why = to_string(why);
+  night.folder.clear();  // its report is missing, or does not have this
+  judge_night(night);
+  tell_end(night, nullptr);
+}
+
+bool Messenger::tell_emergency(const std::filesystem::path& run_folder, const Text& why) const {
+  Notice notice;
+  notice.event = why.empty() ? NotifyConfig::Event::good : NotifyConfig::Event::dirty;
+  notice.exit_code = static_cast<int>(why.empty() ? ExitCode::pass : ExitCode::dirty);
+  notice.cluster = cluster_.name;
+  notice.from = notice.until = wall_now();
   notice.night = run_folder.filename().string();
   const std::string heal = "ernstfall heal " + shell_quote_word(run_folder.string());
-  Text title(Msg::notice_emergency, {cluster.name});
-  Text text(Msg::notice_emergency_text, {notice.night, inner(why), heal});
-  if (why.empty()) {
-    notice.event = NotifyConfig::Event::good;
-    notice.exit_code = static_cast<int>(ExitCode::pass);
-    title = {Msg::notice_served_again, {cluster.name}};
-    text = {Msg::notice_served_again_text, {notice.night}};
-  }
-  notice.title = say(language, title);
-  notice.text = say(language, text) + "\n";
-  return tell_all(cluster, whom, notice, false, {}).size() < whom.size();
+  const Text text = why.empty()
+                        ? Text(Msg::notice_served_again_text, {notice.night})
+                        : Text(Msg::notice_emergency_text, {notice.night, inner(why), heal});
+  notice.title = say(
+      language_, {why.empty() ? Msg::notice_served_again : Msg::notice_emergency, {cluster_.name}});
+  notice.text = say(language_, text) + "\n";
+  const Letters letters = to_all_who_want(NotifyConfig::Event::dirty, notice);
+  return send(letters, false).size() < letters.size();
 }
 
 TellOwner owner_of_run(const std::filesystem::path& run_folder) {
   const std::string file = read_journal(run_folder).value_or(JournalState()).cluster_file;
   // The file is read now, because it may be gone or half edited when it is needed.
-  return [cluster = load_cluster(file)](const Text& why, const std::filesystem::path& folder) {
-    if (!cluster) fmt::print(stderr, "!  could not notify: {}\n", to_string(cluster.error()));
-    return cluster && tell_emergency(*cluster, folder, why, Language::english);
+  return [cluster = recipients_of(file)](const Text& why, const std::filesystem::path& folder) {
+    return Messenger(cluster, Language::english).tell_emergency(folder, why);
   };
-}
-
-void tell_failure(const Cluster& cluster, const Error& why, Language language) {
-  Notice notice = notice_of_now(cluster, NotifyConfig::Event::bad, exit_code_for(why));
-  notice.title = say(language, Text(Msg::notice_failure, {cluster.name}));
-  notice.text = to_string(why) + "\n";
-  tell_all(cluster, who_wants(cluster, notice.event), notice, false, {});
 }
 
 }  // namespace ernstfall

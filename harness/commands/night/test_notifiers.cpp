@@ -1,12 +1,14 @@
 // test_notifiers: one try for each recipient.
 #include "harness/commands/night/test_notifiers.h"
 
+#include "harness/commands/night/night_watch.h"
 #include "harness/execution/notify/notify.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 
 Result<ExitCode> test_notifiers(const NotifyRequest& arguments) {
+  if (!arguments.after_night.empty()) return tell_of_dead_night(arguments);
   if (!arguments.test)
     return fail(Errc::usage, "expected --test; `night` sends the real notifications");
   ERNSTFALL_TRY(const Cluster cluster, open_cluster(arguments.cluster));
@@ -25,7 +27,7 @@ Result<ExitCode> test_notifiers(const NotifyRequest& arguments) {
   for (std::size_t i = 0; i < names.size(); ++i) {
     const Status told = tell(cluster.notify[i], notice, {}, {});
     fmt::print("{:<16} {}\n", names[i], told ? "sent" : "NOT sent: " + to_string(told.error()));
-    if (!told) code = exit_code_for(told.error());
+    if (!told) code = told.error().code == Errc::usage ? ExitCode::usage : ExitCode::unreachable;
   }
   return code;
 }

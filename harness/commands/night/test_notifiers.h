@@ -11,6 +11,8 @@ struct NotifyRequest {
   ClusterOption cluster;
   Language language = Language::english;
   bool test = false;
+  std::string after_night;  // the invocation of a nightly run that may have died
+  int pid = 0;              // of that nightly run, if it may still be alive
 };
 
 Result<ExitCode> test_notifiers(const NotifyRequest& arguments);

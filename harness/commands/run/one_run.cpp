@@ -42,8 +42,9 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   const std::vector<RunSummary> before =
       past != nullptr ? past->runs : past_runs(runs, on.name, dry_run);
   made.earlier = with_survival(earlier_runs(before, scenario.name), before, scenario.name, runs);
-  made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
-    return tell_emergency(on, folder, why, language);
+  made.on_emergency = [&on, language = output.language, outside = world](const Text& why,
+                                                                         const auto& folder) {
+    return Messenger(on, language, *outside).tell_emergency(folder, why);
   };
   made.last_guard = [named = consent.primary, is_unattended = is_unattended](
                         const NodeSet& nodes, const Scenario& fitted, const PreflightResult& plan,

@@ -1,1 +1,1 @@
-ernstfall_module(notify ernstfall_cluster ernstfall_http ernstfall_process)
+ernstfall_module(notify ernstfall_cluster ernstfall_http ernstfall_inject ernstfall_process)

@@ -51,9 +51,9 @@ Status judge_answer(const HttpResponse& response, const std::vector<NotifyRefusa
 }
 
 Status send_once(const NotifyCall& call, const std::string& secret, Nanos timeout,
-                 const std::stop_token& stop) {
+                 const std::stop_token& stop, const World& world) {
   if (call.request) {
-    ERNSTFALL_TRY(const auto engine, HttpEngine::start(RunClock()));
+    ERNSTFALL_TRY(const auto engine, world.http(RunClock()));
     ERNSTFALL_TRY(const HttpResponse response, engine->perform(*call.request, stop));
     return judge_answer(response, call.refusals, secret);
   }
@@ -77,7 +77,7 @@ const NotifyPauses& usual_pauses() {
 }
 
 Status tell(const NotifyConfig& notify, const Notice& notice, const NotifyPauses& pauses,
-            const std::stop_token& stop) {
+            const std::stop_token& stop, const World& world) {
   std::string secret;
   if (notify.secret.kind != SecretRef::Kind::none) {
     ERNSTFALL_TRY(secret, read_secret(notify.secret));
@@ -85,7 +85,7 @@ Status tell(const NotifyConfig& notify, const Notice& notice, const NotifyPauses
   ERNSTFALL_TRY(const NotifyCall call, call_for(notify, notice, secret, wall_now()));
   auto pause = pauses.begin();
   while (true) {
-    const Status sent = send_once(call, secret, notify.timeout, stop);
+    const Status sent = send_once(call, secret, notify.timeout, stop, world);
     if (sent || !may_help_later(sent.error()) || pause == pauses.end()) return sent;
     if (!sleep_until(Deadline::after(*pause++), stop)) return sent;
   }

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/execution/inject/world.h"
 #include "harness/foundation/http/engine.h"
 #include "harness/foundation/process/process.h"
 #include "harness/input/cluster/cluster.h"
@@ -19,7 +20,8 @@
 namespace ernstfall {
 
 struct Notice {
-  NotifyConfig::Event event = NotifyConfig::Event::good;  // never `changed`: that is why, not what
+  NotifyConfig::Event event =
+      NotifyConfig::Event::good;  // never `changed` or `weekly`, which say why
   std::string cluster;
   std::string night;  // its id; pairs start and end
   std::string title;  // one line
@@ -58,7 +60,7 @@ const NotifyPauses& usual_pauses();  // a minute in total: the recipient may be 
 // Until it was taken, refused for good (Errc::auth, protocol, usage) or tried often enough. No error
 // holds a secret or a URL, which may be one.
 Status tell(const NotifyConfig& notify, const Notice& notice, const NotifyPauses& pauses,
-            const std::stop_token& stop);
+            const std::stop_token& stop, const World& world = real_world());
 
 // "ntfy", "ntfy-2" ...: in the order of the cluster file.
 std::vector<std::string> notifier_names(const std::vector<NotifyConfig>& notify);

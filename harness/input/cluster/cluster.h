@@ -218,7 +218,7 @@ struct NotifyConfig {
     silence,
     grafana
   };
-  enum class Event { start, run, good, bad, changed, dirty };
+  enum class Event { start, run, good, bad, changed, dirty, weekly };
   Kind kind = Kind::url;
   std::vector<Event> on;  // subscribed events
   bool repeat = false;    // also resend bad news from an earlier night

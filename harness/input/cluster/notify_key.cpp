@@ -14,7 +14,7 @@ using yaml::required;
 using NotifyKind = NotifyConfig::Kind;
 using NotifyEvent = NotifyConfig::Event;
 
-// Heartbeat monitors are notified every night. Other recipients only get bad news, once.
+// Heartbeat monitors are notified every night. People get bad news, and a weekly sign of life.
 struct NotifyKindEntry {
   const char* name;
   const char* help;
@@ -22,7 +22,7 @@ struct NotifyKindEntry {
   bool repeat;
 };
 
-const std::vector<NotifyEvent> kBadNews{NotifyEvent::bad, NotifyEvent::dirty};
+const std::vector<NotifyEvent> kBadNews{NotifyEvent::bad, NotifyEvent::dirty, NotifyEvent::weekly};
 const std::vector<NotifyEvent> kEveryEnd{NotifyEvent::good, NotifyEvent::bad, NotifyEvent::dirty};
 const std::vector<NotifyEvent> kEveryStep{NotifyEvent::start, NotifyEvent::good, NotifyEvent::bad,
                                           NotifyEvent::dirty};
@@ -48,8 +48,8 @@ const std::array<NotifyKindEntry, 11>& notify_kinds() {
 }
 
 // In the order of the enum.
-constexpr std::array<const char*, 6> kNotifyEvents{"start", "run",     "good",
-                                                   "bad",   "changed", "dirty"};
+constexpr std::array<const char*, 7> kNotifyEvents{"start",   "run",   "good",  "bad",
+                                                   "changed", "dirty", "weekly"};
 
 void on_key(Keys& keys, NotifyConfig& notify) {
   const std::vector<std::string> names(kNotifyEvents.begin(), kNotifyEvents.end());

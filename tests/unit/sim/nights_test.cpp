@@ -8,7 +8,7 @@
 #include "harness/commands/results/remembered.h"
 #include "harness/foundation/core/lists.h"
 #include "reports/json/night_metrics.h"
-#include "reports/pages/night_words.h"
+#include "reports/pages/night_message.h"
 #include "reports/render.h"
 #include "tests/sim/simulation.h"
 

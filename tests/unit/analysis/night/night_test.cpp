@@ -10,7 +10,7 @@
 #include "harness/analysis/table/summary.h"
 #include "harness/foundation/core/files.h"
 #include "reports/json/night_metrics.h"
-#include "reports/pages/night_words.h"
+#include "reports/pages/night_message.h"
 #include "reports/render.h"
 #include "tests/mocks/marked_words.h"
 #include "tests/mocks/temp_folder.h"
@@ -275,73 +275,6 @@ TEST(Night, EverySentenceIsInTheCatalogue) {
       EXPECT_THAT(words, IsEmpty()) << name_of(reason);
     }
   }
-}
-
-NotifyConfig phone() {
-  NotifyConfig notify;
-  notify.kind = NotifyConfig::Kind::ntfy;
-  notify.on = {NotifyConfig::Event::bad, NotifyConfig::Event::dirty};
-  return notify;
-}
-
-// Nights as they follow each other, each with what it told; whether the phone heard of it.
-std::vector<bool> heard(const NotifyConfig& who, std::vector<NightReport> nights,
-                        std::size_t unreachable_in = 99) {
-  std::vector<bool> heard;
-  for (std::size_t i = 0; i < nights.size(); ++i) {
-    const NightReport* before = i == 0 ? nullptr : &nights[i - 1];
-    heard.push_back(is_told(who, "phone", nights[i], before));
-    nights[i].told["phone"] =
-        known_after("phone", nights[i], before, heard.back() && i != unreachable_in);
-  }
-  return heard;
-}
-
-TEST(NightTell, BadNewsOnlyAndOnce) {
-  const NightReport good = night({run("a", 6)});
-  const NightReport bad = night({run("a", 6, RunVerdict::violated)});
-  const NightReport worse =
-      night({run("a", 6, RunVerdict::violated), run("b", 6, RunVerdict::violated)});
-  EXPECT_THAT(heard(phone(), {good, bad, bad, worse, bad, good, bad}),
-              ElementsAre(false, true, false, true, false, false, true));
-}
-
-TEST(NightTell, AFailedNotificationIsRepeatedNextNight) {
-  const NightReport bad = night({run("a", 6, RunVerdict::violated)});
-  EXPECT_THAT(heard(phone(), {bad, bad, bad}, 0), ElementsAre(true, true, false));
-}
-
-TEST(NightTell, NewsOfAScenarioThatDidNotRunStaysKnown) {
-  const NightReport bad = night({run("a", 6, RunVerdict::violated)});
-  const NightReport other = night({run("b", 6)});
-  EXPECT_THAT(heard(phone(), {bad, other, bad}), ElementsAre(true, false, false));
-}
-
-TEST(NightTell, AHeartbeatMonitorHearsOfEveryAttemptedNight) {
-  NotifyConfig check = phone();
-  check.repeat = true;
-  check.on.push_back(NotifyConfig::Event::good);
-  const NightReport bad = night({run("a", 6, RunVerdict::violated)});
-  EXPECT_THAT(heard(check, {night({run("a", 6)}), bad, bad, night({})}),
-              ElementsAre(true, true, true, false));
-}
-
-TEST(NightTell, AStoppedNightNotifiesNobody) {
-  NightReport stopped = night({run("a", 6, RunVerdict::inconclusive)});
-  EXPECT_EQ(event_of(stopped), NotifyConfig::Event::bad);
-  stopped.ended_by = NotRun::stopped;
-  EXPECT_EQ(event_of(stopped), std::nullopt);
-  stopped = night({run("a", 6, RunVerdict::violated)});
-  stopped.ended_by = NotRun::stopped;
-  EXPECT_EQ(event_of(stopped), NotifyConfig::Event::bad);
-}
-
-TEST(NightTell, ChangedIsBothWays) {
-  NotifyConfig who = phone();
-  who.on = {NotifyConfig::Event::changed};
-  const NightReport good = night({run("a", 6)});
-  const NightReport bad = night({run("a", 6, RunVerdict::violated)});
-  EXPECT_THAT(heard(who, {good, bad, bad, good}), ElementsAre(false, true, false, true));
 }
 
 TEST(NightRehearsal, ComesFirstAndOutsideTheBudget) {

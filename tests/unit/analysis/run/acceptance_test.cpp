@@ -10,7 +10,7 @@
 #include "harness/analysis/run/to_accept.h"
 #include "harness/analysis/trend/trend.h"
 #include "reports/json/night_metrics.h"
-#include "reports/pages/night_words.h"
+#include "reports/pages/night_message.h"
 #include "reports/render.h"
 #include "tests/mocks/marked_words.h"
 #include "tests/mocks/run_folder.h"

@@ -1,0 +1,89 @@
+// night_look: asks again before it reports an outage, because one failed request wakes nobody.
+#include "harness/commands/night/night_look.h"
+
+#include "harness/commands/check/check_until_fit.h"
+#include "harness/commands/output.h"
+#include "harness/execution/run/guards/guards.h"
+#include "harness/execution/run/state/cluster_state.h"
+
+namespace ernstfall {
+namespace night_look {
+namespace {
+
+// Both scaled.
+constexpr Nanos kAskMax = std::chrono::seconds(10);
+constexpr Nanos kLookAgainAfter = std::chrono::seconds(10);
+constexpr int kLooksAtAnOutage = 3;
+
+bool may_be_a_hiccup(const LintReport& report) {
+  const Users state = report.situation.users.state;
+  return state == Users::cut_off || state == Users::logins_fail;
+}
+
+bool refuses_us(const NodeFacts& node) {
+  return !node.whole &&
+         (node.whole.error().code == Errc::auth || node.whole.error().code == Errc::host_key);
+}
+
+}  // namespace
+}  // namespace night_look
+
+std::optional<LintReport> look_at_cluster(NightReport& night, const Cluster& cluster,
+                                          const World& world, const std::stop_token& stop) {
+  auto report = check_until_fit(cluster, {}, {}, stop, world);
+  for (int looks = 1;
+       looks < night_look::kLooksAtAnOutage && report && night_look::may_be_a_hiccup(*report) &&
+       sleep_until(Deadline::after(cluster.scaled(night_look::kLookAgainAfter)), stop);
+       ++looks)
+    report = check_until_fit(cluster, {}, {}, stop, world);
+  warn_on(report);
+  if (cluster.service) night.users.emplace();
+  night.first_aid = {};
+  if (!report || stop.stop_requested()) return std::nullopt;
+  const Situation& now = report->situation;
+  if (cluster.service) night.users = now.users;
+  if (now.users.state == Users::cut_off && !now.advice.options.empty())
+    night.first_aid = now.advice.options.front().title;
+  return std::move(*report);
+}
+
+NotRun why_not_begun(const Error& error) {
+  switch (error.code) {
+    case Errc::busy:
+      return NotRun::busy;
+    case Errc::postponed:
+      return NotRun::postponed;
+    case Errc::cancelled:
+      return NotRun::stopped;
+    case Errc::unreachable:
+    case Errc::timeout:
+    case Errc::auth:
+    case Errc::host_key:
+      return NotRun::unwell;
+    case Errc::usage:
+    case Errc::refused:
+    case Errc::unsupported:
+      return NotRun::not_possible;
+    case Errc::io:
+    case Errc::corrupt:
+    case Errc::protocol:
+    case Errc::internal:
+      break;
+  }
+  return NotRun::not_begun;
+}
+
+NotRun whose_trouble(const NightReport& night, const Cluster& cluster, const World& world,
+                     const std::stop_token& stop) {
+  if (night.are_users_harmed()) return NotRun::unwell;
+  if (night.users && night.users->state == Users::only_this_machine) return NotRun::locked_out;
+  const auto nodes = NodeSet::open(cluster, world);
+  if (!nodes) return NotRun::unwell;
+  const ClusterFacts now = observe_cluster(
+      **nodes, StateDepth::health, Deadline::after(cluster.scaled(night_look::kAskMax)), stop);
+  if (std::ranges::any_of(now.nodes, night_look::refuses_us)) return NotRun::locked_out;
+  // If no node answers, the network may be down, which says nothing about the cluster.
+  return now.unreachable().size() == cluster.nodes.size() ? NotRun::unreachable : NotRun::unwell;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,22 @@
+// night_look: how users fare now, and what `check` finds. A nightly run begins and ends with this.
+#pragma once
+
+#include "harness/analysis/check/lint.h"
+#include "harness/analysis/night/night.h"
+#include "harness/execution/inject/world.h"
+
+namespace ernstfall {
+
+// Sets `users` and `first_aid`. Returns the result of `check`; none if it failed or was stopped.
+// Outside the allowed hours, it only reads.
+std::optional<LintReport> look_at_cluster(NightReport& night, const Cluster& cluster,
+                                          const World& world, const std::stop_token& stop);
+
+// Why a run could not start, in a night's terms. Preflight judges the cluster: what it
+// cannot reach, or finds unfit, is not tested, and neither is anything after it.
+NotRun why_not_begun(const Error& error);
+// Why a run has found the cluster unfit: `unwell`, unless the trouble is this machine's own.
+NotRun whose_trouble(const NightReport& night, const Cluster& cluster, const World& world,
+                     const std::stop_token& stop);
+
+}  // namespace ernstfall

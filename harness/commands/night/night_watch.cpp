@@ -1,0 +1,110 @@
+// night_watch: starts the watcher, and is what it does.
+#include "harness/commands/night/night_watch.h"
+
+#include <unistd.h>
+
+#include <csignal>
+
+#include "harness/commands/night/night_tell.h"
+#include "harness/commands/night/outbox.h"
+#include "harness/execution/run/run_folder.h"
+#include "harness/foundation/core/environment.h"
+#include "harness/foundation/core/hash.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
+#include "reports/render.h"
+
+namespace ernstfall {
+namespace night_watch {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr Nanos kLookEvery = std::chrono::milliseconds(500);
+constexpr Nanos kOtherSpeakerMax = std::chrono::minutes(3);
+
+void wait_for_end_of(int pid) {
+  const auto started = process_start_ticks(pid);
+  while (started && process_alive(pid, *started)) sleep_until(Deadline::after(kLookEvery), {});
+}
+
+// The watcher and the unit come at the same moment, and only one of them is to speak.
+std::optional<FileLock> wait_for_turn(const fs::path& cluster_file) {
+  const auto path = outbox_path(cluster_file);
+  const Deadline deadline = Deadline::after(kOtherSpeakerMax);
+  while (path && !deadline.expired()) {
+    auto lock = FileLock::try_lock(path->string() + ".lock");
+    if (!lock) break;
+    if (*lock) return std::move(*lock);
+    sleep_until(Deadline::after(kLookEvery), {});
+  }
+  return std::nullopt;
+}
+
+Text cause_by_systemd() {
+  const Argv said =
+      words_of(environment_value("SERVICE_RESULT") + " " + environment_value("EXIT_STATUS"));
+  return said.empty() ? Text() : Text(Msg::ni_systemd_says, {join(said, ", ")});
+}
+
+NightReport what_it_had(const Cluster& cluster, const Outbox& outbox,
+                        const std::string& invocation) {
+  if (outbox.invocation == invocation)
+    if (const auto stored = read_json(fs::path(outbox.folder) / kNightFile))
+      return night_from(*stored, outbox.folder);
+  NightReport night;
+  night.cluster = cluster.name;
+  night.started_utc = format_utc(wall_now());
+  night.users.emplace();
+  return night;
+}
+
+}  // namespace
+}  // namespace night_watch
+
+std::string new_invocation() {
+  const std::string id = environment_value("INVOCATION_ID");
+  return id.empty() ? make_token() : id;
+}
+
+NightWatch::NightWatch(const std::filesystem::path& cluster_file, std::string invocation,
+                       Language language)
+    : cluster_file_(std::filesystem::absolute(cluster_file)), invocation_(std::move(invocation)) {
+  // All jobs of cron have the id of cron's own unit.
+  change_outbox(cluster_file_, [this](Outbox& outbox) {
+    std::erase(outbox.decided, invocation_);
+    if (outbox.invocation == invocation_) outbox.invocation.clear();
+  });
+  watcher_ =
+      spawn_detached({.argv = {own_image().string(), "notify", "--cluster", cluster_file_.string(),
+                               "--lang", language == Language::german ? "de" : "en",
+                               "--after-night", invocation_, "--pid", std::to_string(::getpid())}},
+                     "/dev/null");
+  warn_on(watcher_);
+}
+
+void NightWatch::dismiss() {
+  change_outbox(cluster_file_, [this](Outbox& outbox) { outbox.note_decided(invocation_); });
+  if (watcher_) ::kill(*watcher_, SIGKILL);
+}
+
+Result<ExitCode> tell_of_dead_night(const NotifyRequest& request) {
+  const std::filesystem::path file = request.cluster.file;
+  if (request.pid > 0) night_watch::wait_for_end_of(request.pid);
+  if (environment_value("SERVICE_RESULT") == "success") return ExitCode::pass;
+  const auto turn = night_watch::wait_for_turn(file);
+  const Outbox outbox = read_outbox(file);
+  const Cluster cluster = recipients_of(file);
+  if (cluster.notify.empty() || contains(outbox.decided, request.after_night))
+    return ExitCode::pass;
+  NightReport night = night_watch::what_it_had(cluster, outbox, request.after_night);
+  if (contains(outbox.decided, night.night_id)) return ExitCode::pass;
+  const NightReport before = night;  // it carries what was told earlier
+  judge_killed_night(night, night_watch::cause_by_systemd());
+  Messenger(cluster, request.language).tell_end(night, &before);
+  change_outbox(file, [&request](Outbox& now) { now.note_decided(request.after_night); });
+  if (!night.folder.empty()) warn_on(write_report(night.folder, "night", night, request.language));
+  return night.not_told.empty() ? ExitCode::pass : ExitCode::unreachable;
+}
+
+}  // namespace ernstfall
