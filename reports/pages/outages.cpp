@@ -86,6 +86,7 @@ Text show_length(const OutageResult& outage, bool as_bound, Cards::Card& card) {
     return outage.answers_at_end ? Msg::card_end_unseen : Msg::recovered_never;
   }
   card.value = outage.whole_length();
+  if (outage.is_only_unreadable() && !outage.lower_ms) card.value = Msg::card_from_the_start;
   if (!outage.ended_by_test_ms) return {};
   if (!as_bound) return by_repair ? Msg::card_ended_by_repair : Msg::card_ended_by_undo;
   card.value = {Msg::card_more_than, {DurationValue{*outage.ended_by_test_ms}}};

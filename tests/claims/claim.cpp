@@ -58,7 +58,7 @@ const Conditions& conditions() {
   static const Conditions kTable = [] {
     Conditions table;
     for (const auto add : {add_outage_conditions, add_headline_conditions, add_phase_conditions,
-                           add_data_conditions, add_run_conditions})
+                           add_data_conditions, add_run_conditions, add_client_conditions})
       add(table);
     return table;
   }();

@@ -59,6 +59,7 @@ void add_headline_conditions(Conditions& table);
 void add_phase_conditions(Conditions& table);
 void add_data_conditions(Conditions& table);
 void add_run_conditions(Conditions& table);
+void add_client_conditions(Conditions& table);
 
 // Whether `length` is as wide as the samples leave it, and no wider.
 bool is_length_of(const OutageValue& length, const SeenOutage& outage);

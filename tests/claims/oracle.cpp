@@ -8,8 +8,8 @@
 namespace ernstfall::claims {
 namespace {
 
-constexpr std::array<std::string_view, 4> kServiceProbes{"webdav.write", "webdav.read",
-                                                         "tus.upload", "http.get"};
+constexpr std::array<std::string_view, 5> kServiceProbes{
+    "webdav.write", "webdav.read", "tus.upload", "http.get", "login.provider"};
 
 bool is_good(const Sample* sample) {
   return sample->outcome == Outcome::ok || sample->outcome == Outcome::degraded;

@@ -68,10 +68,11 @@ class Review {
   }
 
   static bool is_about_outage(const Text& label) {
-    return contains(std::array{Msg::run_numbered, Msg::run_cut_off, Msg::run_slow,
-                               Msg::run_uploads_slow, Msg::run_downloads_slow, Msg::run_some_failed,
-                               Msg::run_uploads_failed, Msg::run_downloads_failed},
-                    label.id);
+    return contains(
+        std::array{Msg::run_numbered, Msg::run_cut_off, Msg::run_slow, Msg::run_uploads_slow,
+                   Msg::run_downloads_slow, Msg::run_some_failed, Msg::run_uploads_failed,
+                   Msg::run_downloads_failed, Msg::run_uploads_unreadable, Msg::run_logins_failed},
+        label.id);
   }
 
   // The first figure is that of the fault's own outage.

@@ -155,6 +155,7 @@ lab_test(workloads 1100 workloads LOAD machine COVERS harness/input/cluster/pods
          harness/foundation/node_scripts/kubelet)
 # Each request to the database is a new login, which takes longer than the probes wait while another lab boots.
 lab_test(database 900 database LOAD machine COVERS probes/client)
+lab_test(opencloud 900 opencloud LOAD machine COVERS probes/upload probes/login_provider harness/execution/facts/try_an_upload)
 lab_test(limits 1200 limits LOAD machine COVERS ${limits_code})
 lab_test(alerts 300 alerts COVERS harness/analysis/limits/rule harness/analysis/limits/missing_rules)
 lab_test(plan_planted 600 plan planted COVERS ${plan_code} tests/e2e/remedies/)

@@ -65,6 +65,18 @@ TEST_F(TusUpload, APieceThatWasNotKeptIsSeen) {
   (*runner)->stop();
 }
 
+TEST_F(TusUpload, AFolderThatAPowerCutHasTakenIsMadeAgain) {
+  const auto runner = start({upload(10'000, 4'096)});
+  ASSERT_TRUE(runner.has_value());
+  service_.answer(
+      {"DELETE",
+       "/remote.php/dav/files/admin/ernstfall-run-1/",
+       {"Authorization: " + mocks::basic_authorization(FakeWebdav::kUser, FakeWebdav::kPassword)},
+       ""});
+  sample_with([this](const Sample&) { return service_.has_folder("ernstfall-run-1"); });
+  (*runner)->stop();
+}
+
 TEST_F(TusUpload, AFullServiceAndOneThatIsAway) {
   const auto runner = start({upload(10'000, 4'096)});
   ASSERT_TRUE(runner.has_value());

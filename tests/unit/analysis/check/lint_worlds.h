@@ -90,6 +90,8 @@ class LintWorld {
     service_ = ServiceFacts{config, 200, 207, 60, false, 200};
     service_->product = kOpenCloudProduct;
     service_->version = "4.0.1";
+    service_->provider = LoginProvider{"https://login.example", LoginProvider::State::works};
+    service_->stuck_folders = Argv();
   }
 
   Cluster cluster_;

@@ -53,6 +53,8 @@ std::vector<LosableFact> all_facts(const ClusterFacts& facts) {
       losable("certificate_days", &ServiceFacts::certificate_days),
       losable("maintenance", &ServiceFacts::maintenance),
       losable("health", &ServiceFacts::health),
+      losable("provider", &ServiceFacts::provider),
+      losable("stuck_folders", &ServiceFacts::stuck_folders),
       {"path", [](ClusterFacts& lost, const std::string&, const Error& why) {
          for (K8sFacts& api : lost.k8s) api.path = tl::unexpected(why);
        }}};
@@ -81,6 +83,9 @@ ClusterFacts with_defect(std::string_view rule) {
   if (rule == "ha.flush-proxy")
     for (const char* node : {"prod", "mirror"}) world.add_flush_proxy(node);
   if (rule == "service.login") world.service().login = 404;
+  if (rule == "service.login-provider")
+    world.service().provider->state = LoginProvider::State::broken;
+  if (rule == "service.stuck-uploads") world.service().stuck_folders = Argv{"ernstfall-evidence"};
   if (rule == "service.maintenance") world.service().maintenance = true;
   if (rule == "service.certificate") world.service().certificate_days = 3;
   if (rule == "service.plain-text") world.service().config.url = "http://cloud.example/";

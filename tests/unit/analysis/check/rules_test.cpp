@@ -65,11 +65,12 @@ TEST(LintRules, FindInTheHealthyLabOnlyWhatIsTrue) {
 TEST(LintRules, EachHasItsPlantedDefect) {
   // Those are below, or in upgrade_test.cpp or missing_facts_test.cpp.
   std::set<std::string_view> planted{
-      "host.reachable",       "drbd.quorum-of-two",      "service.answers",
-      "service.login",        "service.maintenance",     "service.certificate",
-      "service.plain-text",   "service.durable-uploads", "upgrade.kubernetes-path",
-      "upgrade.service-path", "path.one-node",           "path.failback",
-      "ha.flush-proxy",       "upgrade.search-index",    "host.power-control"};
+      "host.reachable",         "drbd.quorum-of-two",      "service.answers",
+      "service.login",          "service.maintenance",     "service.certificate",
+      "service.plain-text",     "service.durable-uploads", "upgrade.kubernetes-path",
+      "upgrade.service-path",   "path.one-node",           "path.failback",
+      "ha.flush-proxy",         "upgrade.search-index",    "host.power-control",
+      "service.login-provider", "service.stuck-uploads"};
   for (const Planted& one : kPlanted) planted.insert(one.rule);
   for (const LintRule* rule : lint_rules())
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";
@@ -247,6 +248,14 @@ TEST(LintRules, TheServiceIsAskedAsItsUsersDo) {
   EXPECT_THAT(found("service.plain-text",
                     [](ServiceFacts& service) { service.config.url = "http://cloud.example/"; }),
               testing::ElementsAre("http://cloud.example/"));
+}
+
+TEST(LintRules, ARefusedTokenOnAFullVolumeIsNotJustRenewed) {
+  LintWorld world("home");
+  world.service().login = 401;
+  ASSERT_TRUE(world.plant("prod", "host", "287694208      42%", "        0     100%"));
+  EXPECT_THAT(found_on(outcome_of(lint(world.facts(), {}), "service.login"), ""),
+              testing::ElementsAre(testing::HasSubstr("the volume is full")));
 }
 
 // Its owner says "prod", Kubernetes has it in full; volumes are bound to its host name.

@@ -34,6 +34,10 @@ class Grafana : public testing::Test {
   LimitsReport judged(const std::vector<json>& rules) const {
     const HttpServer grafana([&](const HttpServer::Received& request) {
       if (request.header("authorization") != "Bearer sesame") return HttpServer::Answer{401};
+      if (!newer_api_.is_null() && request.target != "/api/datasources")
+        return newer_api_.contains(request.target)
+                   ? HttpServer::Answer{.body = newer_api_.at(request.target).dump()}
+                   : HttpServer::Answer{404};
       json answer{{"Folder", {{{"interval", "1m"}, {"rules", rules}}}}};
       if (request.target == "/api/datasources")
         answer = from_yaml(
@@ -53,6 +57,7 @@ class Grafana : public testing::Test {
   std::string token_ = "sesame";
   json contact_points_ = from_yaml("[{name: default, type: webhook}]");
   std::vector<json> own_rules_;
+  json newer_api_;  // by path; with it, the older one is gone
 };
 
 TEST_F(Grafana, EachWayOfWritingOneRuleGivesTheSameWarning) {
@@ -69,6 +74,30 @@ TEST_F(Grafana, EachWayOfWritingOneRuleGivesTheSameWarning) {
     EXPECT_TRUE(verdict.is_in_time()) << models.back();
     EXPECT_NEAR(verdict.fast.before_s, (15 - 5) * 60, 60) << models.back();
   }
+}
+
+TEST_F(Grafana, Version14IsReadThroughItsNewApi) {
+  const auto path = [](const char* group, const char* kind) {
+    return fmt::format("/apis/{}.alerting.grafana.app/v1beta1/namespaces/org-2/{}", group, kind);
+  };
+  json rule = from_yaml(fmt::format(
+      "{{title: Disk, for: 5m0s, trigger: {{interval: 1m}}, expressions: {{A: {{datasourceUID: "
+      "prom, relativeTimeRange: {{from: 10m0s, to: 0s}}}}, B: {{model: {}}}, C: {{source: true, "
+      "model: {}}}}}}}",
+      kLast, kBelowAFifth));
+  rule["expressions"]["A"]["model"]["expr"] = kFreeShare;
+  newer_api_["/api/frontend/settings"]["namespace"] = "org-2";
+  newer_api_[path("rules", "alertrules")] = from_yaml("{items: [], metadata: {continue: next}}");
+  newer_api_[path("rules", "alertrules?continue=next")]["items"][0]["spec"] = rule;
+  newer_api_[path("notifications", "receivers")] = from_yaml(
+      "{items: [{spec: {title: phone, integrations: [{type: webhook}]}}, {spec: {title: empty}}]}");
+  json& policy = newer_api_[path("notifications", "routingtrees")];
+  policy = from_yaml("{items: [{spec: {defaults: {receiver: phone}, routes: []}}]}");
+  const AlertVerdict verdict = judged({}).limits.front().alerts.value();
+  EXPECT_TRUE(verdict.is_in_time());
+  EXPECT_NEAR(verdict.fast.before_s, (15 - 5) * 60, 60);
+  policy["items"][0]["spec"]["defaults"]["receiver"] = "empty";
+  EXPECT_FALSE(judged({}).limits.front().alerts.value().is_in_time());
 }
 
 TEST_F(Grafana, ItsRuleCountsBeforeAnEarlierOneThatReachesNobody) {

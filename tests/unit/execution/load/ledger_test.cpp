@@ -36,6 +36,34 @@ TEST_F(LedgerTest, CleanServiceLosesNothing) {
   EXPECT_EQ(service_.content(path_of(7)), ledger_body(kRunId, kWriter, 7, spec_.size_bytes));
 }
 
+TEST_F(LedgerTest, UploadsByTusOnlyWhereTheServiceOffersIt) {
+  for (const bool offers_tus : {true, false}) {
+    service_.set_offers_tus(offers_tus);
+    const std::size_t before = count(LedgerStep::acknowledged);
+    start_ledger();
+    ASSERT_TRUE(wait_for_acknowledged(before + 3));
+    ledger_->stop();
+    EXPECT_EQ(recorded().ledger.back().detail, offers_tus ? "TUS" : "");
+  }
+}
+
+TEST_F(LedgerTest, UnderTusOnlyTheFullOffsetAcknowledges) {
+  std::atomic<int> pieces = 0;
+  const mocks::HttpServer server([&](const mocks::HttpServer::Received& request) {
+    const bool keeps_all = request.method == "PATCH" && ++pieces % 2 == 0;
+    return mocks::HttpServer::Answer{
+        .status = 201,
+        .headers = {"Tus-Extension: creation", "Location: /data/x",
+                    fmt::format("Upload-Offset: {}", keeps_all ? request.body.size() : 0)}};
+  });
+  cluster_.service->url = server.url();
+  start_ledger();
+  ASSERT_TRUE(eventually(seconds(60), [&] { return pieces >= 6; }));
+  ledger_->stop();
+  EXPECT_EQ(count(LedgerStep::acknowledged), static_cast<std::size_t>(pieces / 2));
+  EXPECT_GE(count(LedgerStep::indeterminate), 3U);
+}
+
 TEST_F(LedgerTest, FindsExactlyTheWritesThatWereDropped) {
   service_.drop_every(50);
   start_ledger();
