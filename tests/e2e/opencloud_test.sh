@@ -7,28 +7,70 @@ set -uo pipefail
 [ -e "${ERNSTFALL_OPENCLOUD:-}" ] || { say "skipped: ERNSTFALL_OPENCLOUD is not set"; exit 77; }
 topology=opencloud
 bring_lab_up
-cluster=$files/cluster.yaml
-settings=/etc/opencloud/opencloud.env
+{
+  cat "$files/cluster.yaml"
+  printf 'notify:\n  - {kind: command, command: [sh, -c, "cat >>%s"]}\n' "$work/phone"
+} | sed 's/faults: "nightly"/faults: never/' >"$cluster"
 
-checked() { # EXPRESSION
+rule_is() { # RULE STATE
   ernstfall check --cluster "$cluster" --json >"$work/check.json" 2>"$work/check.log"
-  jq -e "$1" "$work/check.json" >/dev/null
+  jq -e ".rules[] | select(.rule == \"$1\") | .state == \"$2\"" "$work/check.json" >/dev/null
 }
-state_of() { echo "(.rules[] | select(.id == \"$1\") | .state)"; }
-passes() { checked "$(state_of "$1") == \"passed\""; }
-finds() { checked "$(state_of "$1") == \"found\""; }
 restart_with() { # SETTING...
-  plant prod "sed -i '/^# planted/,\$d' $settings"
-  plant prod "printf '%s\n' '# planted' $* >>$settings && systemctl restart opencloud"
-  check "OpenCloud has started" eventually 180 passes service.login
+  local file=/etc/opencloud/opencloud.env
+  plant prod "sed -i '/^#planted/,\$d' $file && printf '%s\n' '#planted' $* >>$file"
+  plant prod 'systemctl restart opencloud'
+  check "OpenCloud has started" eventually 180 rule_is service.login passed
+}
+history_has() { # EXPRESSION, of the list of all records
+  ernstfall history runs/latest | jq -es "$1" >/dev/null
 }
 
 power_cut() {
-  check "its own login provider works" passes service.login-provider
+  check "its own login provider works" rule_is service.login-provider passed
   check "prod loses power" run kill-prod-attended || return
-  say "$(jq -c '{verdict, class, outage_ms: .rto.upper_ms, rpo: (.rpo | {acknowledged, lost, stuck})}' "$result")"
-  ernstfall history runs/latest >"$work/history"
-  check "the ledger has uploaded by TUS" json_has <(jq -s . "$work/history" | tee "$work/all") true >/dev/null 2>&1 || true
+  say "$(jq -c '[.verdict, .rto.upper_ms, (.rpo | {acknowledged, lost, stuck})]' "$result")"
+  check "every write of the ledger went by TUS" history_has \
+    'map(select(.source == "ledger.webdav" and .step == "acknowledged").detail) | unique == ["TUS"]'
+  check "and they were read back" history_has 'any(.source == "ledger.webdav" and .step == "found")'
+  check "the login provider was watched" history_has \
+    'map(select(.source == "login.provider").outcome) | contains(["ok", "failed"])'
+}
+
+never_readable() {
+  local began
+  restart_with OC_EXCLUDE_RUN_SERVICES=postprocessing || return
+  began=$SECONDS
+  ernstfall night --cluster "$cluster" >"$work/night.log" 2>&1
+  say "the night took $((SECONDS - began)) s: $(head -n 1 "$work/phone")"
+  check "a night says that uploads fail" grep -qi 'uploads' <(head -n 1 "$work/phone")
+  check "within two minutes" test $((SECONDS - began)) -le 120
+  check "check sees the files that stay stuck" rule_is service.stuck-uploads found
+  began=$SECONDS
+  ernstfall rehearse --cluster "$cluster" >"$work/rehearse.log" 2>&1
+  say "the rehearsal took $((SECONDS - began)) s"
+  check "a rehearsal ends in its baseline" json_has "$result" \
+    '.faults == [] and .outages[0].affected == "uploads"' '[.aborted, .outages]'
+  restart_with || return
+  check "OpenCloud catches up, and check is content" eventually 90 rule_is service.stuck-uploads passed
+}
+
+# A page on dash, which is both the discovery document and the keys, stands in for Keycloak.
+provider_down() {
+  local issuer=http://10.77.0.14:8099
+  "$program" lab ssh dash --lab "$lab" -- 'cat >/run/provider' <<SCRIPT
+sed -n '/^.\$/q'
+printf 'HTTP/1.0 200 OK\r\n\r\n{"issuer": "$issuer", "jwks_uri": "$issuer/keys", "keys": []}'
+SCRIPT
+  plant dash 'systemd-run --unit provider --collect \
+    systemd-socket-activate --listen 8099 --accept --inetd sh /run/provider'
+  restart_with "OC_OIDC_ISSUER=$issuer" || return
+  check "an external provider is found" rule_is service.login-provider passed
+  plant dash 'systemctl stop provider'
+  check "without it, check says that nobody can log in" rule_is service.login-provider found
+  check "and that users are not served" json_has "$work/check.json" \
+    '.situation.users == "logins-fail"' .situation
+  restart_with
 }
 
 [ $# -gt 0 ] || set -- power_cut never_readable provider_down
