@@ -5,7 +5,6 @@
 
 #include "harness/analysis/assess/everyday.h"
 #include "harness/execution/faults/fault.h"
-#include "harness/execution/suite/price.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
@@ -17,7 +16,7 @@ void add_scenario(AssessPlan& plan, const Scenario& scenario, std::size_t need) 
     known->needs.push_back(need);
     return;
   }
-  plan.scenarios.push_back({&scenario, {need}, {}, shortest_run(scenario)});
+  plan.scenarios.push_back({&scenario, {need}});
 }
 
 }  // namespace
@@ -70,8 +69,7 @@ Result<AssessPlan> plan_assessment(const std::vector<Scenario>& scenarios, const
   for (const EverydayKind kind : everyday_events_of(cluster)) {
     const auto found = chosen([kind](const RunRow& run) { return everyday_kind(run) == kind; });
     if (found.empty()) plan.missing_events.push_back(kind);
-    for (const Scenario* scenario : found)
-      plan.scenarios.push_back({scenario, {}, kind, shortest_run(*scenario)});
+    for (const Scenario* scenario : found) plan.scenarios.push_back({scenario, {}, kind});
   }
   return plan;
 }

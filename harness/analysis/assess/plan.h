@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "harness/analysis/assess/assessment.h"
-#include "harness/foundation/core/clock.h"
 
 namespace ernstfall {
 
@@ -16,7 +15,6 @@ struct PlannedScenario {
   const Scenario* scenario = nullptr;
   std::vector<std::size_t> needs;  // indices in AssessPlan::needs
   std::optional<EverydayKind> event = {};
-  Nanos at_least{};  // shortest_run()
 };
 struct AssessPlan {
   std::vector<FaultNeed> needs;

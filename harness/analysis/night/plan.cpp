@@ -13,9 +13,6 @@ namespace ernstfall {
 namespace {
 
 constexpr std::size_t kRunsToLearnFrom = 5;
-// For a scenario that never ran: reading the nodes, settling and reading back come on top of what
-// its file says, and a resync may take minutes.
-constexpr Nanos kAroundRun = std::chrono::minutes(3);
 
 Nanos nanos_of_ms(double ms) {
   return Nanos(static_cast<std::int64_t>(ms * 1e6));
@@ -57,18 +54,19 @@ NameTable<NotRun> enum_names(NotRun /*reason*/) {
 NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past) {
   NightTurn turn;
   turn.scenario = &scenario;
-  turn.cost = {shortest_run(scenario) + kAroundRun,
-               scenario.expect.rto_max.value_or(holds_of(scenario))};
+  turn.cost = {time_by_file(scenario), scenario.expect.rto_max.value_or(holds_of(scenario))};
   if (turn.rehearses()) turn.cost.outage = {};
   const auto latest = newest(past, kRunsToLearnFrom, [&scenario](const RunSummary& run) {
     return run.counts && run.scenario == scenario.name;
   });
   turn.measured = !latest.empty();
-  if (turn.measured) turn.cost = {};
+  if (turn.measured) turn.cost = {shortest_run(scenario), {}};
   for (const RunSummary* run : latest) {
     // The longest, so that a night ends in time.
     turn.cost.time = std::max(turn.cost.time, nanos_of_ms(run->duration_s * 1000));
-    turn.cost.outage = std::max(turn.cost.outage, nanos_of_ms(run->cost_ms().value_or(0)));
+    // An outage without a known end may have lasted as long as its run.
+    const double open_ms = run->longest_outage().observed ? run->duration_s * 1000 : 0;
+    turn.cost.outage = std::max(turn.cost.outage, nanos_of_ms(run->cost_ms().value_or(open_ms)));
   }
   return turn;
 }

@@ -5,8 +5,9 @@
 //   with one          all scenarios in turn, as many a night as fit into it
 //   either way        `nights.scenarios` can choose others (choice.h)
 //
-// A scenario's duration and outage are estimated from its latest runs, or from its file if it never
-// ran. Threshold searches are not part of a night.
+// A turn's cost is what windows and budgets reserve: the worst of the scenario's latest runs, or what
+// its file allows if it never ran. What is announced is its `Estimate`. Threshold searches are not
+// part of a night.
 #pragma once
 
 #include <optional>

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/execution/faults/fault.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
@@ -22,14 +23,41 @@ std::vector<CrashCost> newest_crash_costs(const std::vector<RunSummary>& past) {
   return found.empty() ? std::vector<CrashCost>() : found.front()->crash_costs;
 }
 
+// A run that never came to its fault, or to the end of its rehearsal, was too short.
+bool shows_its_time(const RunSummary& run) {
+  const bool went_through = run.rehearsal ? run.rehearsal->could_take_over == true
+                                          : run.outage.observed && run.outage.upper_ms;
+  return run.duration_s > 0 && (run.counts || (went_through && run.aborted.empty()));
+}
+
+template <typename Wanted>
+std::optional<Nanos> longest_time(const std::vector<RunSummary>& past, const Wanted& wanted) {
+  std::optional<Nanos> longest;
+  for (const RunSummary* run : newest(past, kLatestOfEach, [&wanted](const RunSummary& one) {
+         return wanted(one) && shows_its_time(one);
+       }))
+    longest = std::max(longest, as_duration(run->duration_s * 1000));
+  return longest;
+}
+
 }  // namespace
 
-EarlierRuns earlier_runs(const std::vector<RunSummary>& past, const std::string& scenario) {
+EarlierRuns earlier_runs(const std::vector<RunSummary>& past, const Scenario& scenario) {
   EarlierRuns worst;
+  const auto is_its = [&scenario](const RunSummary& run) { return run.scenario == scenario.name; };
+  worst.took = longest_time(past, is_its);
+  // Every rehearsal does the same work on the same data, whatever its file is called.
+  if (!worst.took && is_rehearsal(scenario) && !is_upgrade_trial(scenario))
+    worst.took = longest_time(past, [](const RunSummary& run) {
+      return run.rehearsal && run.rehearsal->could_take_over == true;
+    });
   // A run that ended early may have had less than its whole fault.
-  const auto is_whole = [&scenario](const RunSummary& run) {
-    return run.scenario == scenario && run.longest_outage().upper_ms && run.aborted.empty();
+  const auto is_whole = [&is_its](const RunSummary& run) {
+    return is_its(run) && run.longest_outage().upper_ms && run.aborted.empty();
   };
+  for (const RunSummary* run : newest(past, kLatestOfEach, is_its))
+    if (!is_whole(*run) && run->longest_outage().observed)
+      worst.open_outage = std::max(worst.open_outage, as_duration(run->longest_outage().lower_ms));
   for (const RunSummary* run : newest(past, kLatestOfEach, is_whole)) {
     worst.outage = worst.outage.value_or(Nanos());
     for (const OutageValue& outage :
@@ -66,7 +94,7 @@ Price estimate_impact(const Scenario& scenario, const Cluster& cluster,
                       const std::vector<RunSummary>& past) {
   const std::vector<CrashCost> costs = newest_crash_costs(past);
   return price_of(scenario, cluster, costs.empty() ? default_crash_costs(cluster) : costs,
-                  earlier_runs(past, scenario.name));
+                  earlier_runs(past, scenario));
 }
 
 std::string estimate_caveats(const Cluster& cluster, const std::vector<RunSummary>& past) {
@@ -74,7 +102,7 @@ std::string estimate_caveats(const Cluster& cluster, const std::vector<RunSummar
   if (!cluster.drbd) return text;
   if (newest_crash_costs(past).empty())
     text += "Resyncs assume DRBD's defaults until a run or rehearsal has recorded its settings.\n";
-  if (cluster.drbd->line_bits_per_s <= 0 && earlier_runs(past, {}).resync_bits_per_s == 0)
+  if (cluster.drbd->line_bits_per_s <= 0 && earlier_runs(past, Scenario()).resync_bits_per_s == 0)
     text += "Set drbd.line_rate in the cluster file to learn how long a resync takes.\n";
   return text;
 }

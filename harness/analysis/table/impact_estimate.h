@@ -6,7 +6,7 @@
 
 namespace ernstfall {
 
-EarlierRuns earlier_runs(const std::vector<RunSummary>& past, const std::string& scenario);
+EarlierRuns earlier_runs(const std::vector<RunSummary>& past, const Scenario& scenario);
 // Adds when the cluster last survived the scenario. That makes a run hold its fault for longer, so
 // only recent runs count whose folders are still in `runs`.
 EarlierRuns with_survival(EarlierRuns earlier, const std::vector<RunSummary>& past,

@@ -5,6 +5,7 @@
 
 #include "harness/analysis/assess/everyday.h"
 #include "harness/analysis/assess/plan.h"
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/analysis/table/read_rows.h"
 #include "harness/analysis/table/select.h"
 #include "harness/commands/chosen_scenarios.h"
@@ -17,7 +18,6 @@
 #include "harness/commands/run/run_missing.h"
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/lists.h"
-#include "harness/foundation/core/units.h"
 
 namespace ernstfall {
 namespace {
@@ -72,14 +72,17 @@ std::string needs_in_words(const AssessPlan& plan, const std::vector<std::size_t
   return words;
 }
 
-void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario*>& to_run) {
-  Nanos total{};
+void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario*>& to_run,
+                 const Cluster& cluster, const std::vector<RunSummary>& past) {
+  Estimate total;
+  Argv losing;
   for (const PlannedScenario& planned : plan.scenarios) {
     const bool open = contains(to_run, &planned);
-    if (open) total += planned.at_least;
+    const Price price = estimate_impact(*planned.scenario, cluster, past);
+    if (open) total += price.estimate;
+    if (open && price.loses_unflushed_writes) losing.push_back(planned.scenario->name);
     fmt::print("{:<34} {:<22} {}\n", planned.scenario->name,
-               open ? fmt::format("at least {}", format_duration(planned.at_least))
-                    : std::string("counts already"),
+               open ? price.estimate.brief_time() : "counts already",
                planned.event ? Text(everyday_entry(*planned.event).title).english()
                              : needs_in_words(plan, planned.needs));
   }
@@ -88,8 +91,10 @@ void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario
   for (const EverydayKind kind : plan.missing_events)
     fmt::print("{:<34} {:<22} {}\n", "-", "no scenario",
                Text(everyday_entry(kind).title).english());
-  fmt::print("{} of {} to run, at least {} altogether; resyncs and restarts come on top\n",
-             to_run.size(), plan.scenarios.size(), format_duration(total));
+  fmt::print("{} of {} to run{}\n", to_run.size(), plan.scenarios.size(),
+             to_run.empty() ? "" : ", which " + total.words());
+  if (!losing.empty()) fmt::print("users' unflushed writes are lost in {}\n", join(losing, ", "));
+  if (!to_run.empty()) fmt::print("{}", estimate_caveats(cluster, past));
 }
 
 // False: a run left the cluster dirty. Errors: also if there is nothing to assess, because all were
@@ -144,7 +149,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
                  cluster.year.value_or(YearConfig()),
                  {}};
   if (suite.dry_run) {
-    print_suite(plan, to_run);
+    print_suite(plan, to_run, cluster, table.runs);
     if (!plan.missing.empty() && cluster.service && cluster.service->units.empty())
       fmt::print("the cluster file has no service.units: scenarios that stop it are left out\n");
     return made;

@@ -32,21 +32,23 @@ void print_json(const OrderedJson& scenarios) {
   fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {"scenarios", scenarios}}.dump(2));
 }
 
-constexpr const char* kCostColumns = "{:<{}}  {:>11}  {:>10}  {:>18}  {:>10}  {}\n";
+constexpr const char* kCostColumns = "{:<{}}  {:>14}  {:>15}  {:>18}  {:>10}  {}\n";
 
-// How many runs a search takes is not known before, nor what a soak does to users.
+// What a soak does to users is not known before.
+std::string outage_cell(const Scenario& scenario, const NightTurn& turn, const Estimate& estimate) {
+  if (scenario.is_suite()) return "unknown";
+  if (estimate.outage)
+    return (estimate.outage_is_open ? "over " : "") + format_roughly(*estimate.outage);
+  if (estimate.runs_without_outage == 0) return "not expected";
+  return turn.cost.outage.count() > 0 ? "limit " + format_roughly(turn.cost.outage) : "unknown";
+}
+
 void print_cost(const Scenario& scenario, const NightTurn& turn, const Price& price,
                 std::size_t width) {
-  const bool is_known = !scenario.is_suite() && (turn.measured || turn.cost.outage.count() > 0);
-  const bool has_time = turn.measured || price.resync_max;
-  fmt::print(
-      kCostColumns, scenario.name, width,
-      is_known ? (turn.measured ? "" : "limit ") + format_roughly(turn.cost.outage) : "unknown",
-      scenario.is_suite() ? "many runs"
-      : has_time          ? format_roughly(turn.cost.time)
-                          : "unknown",
-      one_copy_words(price), price.line_bytes > 0 ? format_bytes(price.line_bytes) : "-",
-      scenario.title + (price.loses_unflushed_writes ? " (*)" : ""));
+  fmt::print(kCostColumns, scenario.name, width, outage_cell(scenario, turn, price.estimate),
+             scenario.is_suite() ? "many runs" : price.estimate.brief_time(), one_copy_words(price),
+             price.line_bytes > 0 ? format_bytes(price.line_bytes) : "-",
+             scenario.title + (price.loses_unflushed_writes ? " (*)" : ""));
 }
 
 }  // namespace
@@ -102,6 +104,7 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
   if (!json && !fitting.empty())
     fmt::print(
         "\n\"limit\" is what the scenario allows: the outage is unknown until it has run.\n"
+        "Times with \"about\" or \"at most\" are not measured yet either.\n"
         "(*) also takes what real users wrote and was not flushed yet.\n{}",
         estimate_caveats(cluster, known.runs));
   if (!json && !misfits.empty()) fmt::print("\nThese do not:\n");

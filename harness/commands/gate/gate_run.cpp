@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/analysis/table/read_rows.h"
 #include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/launch/catalogue.h"
@@ -42,6 +43,16 @@ class Gate {
     ERNSTFALL_TRY(past_, recall(settings_.runs, cluster_.name, {}, settings_.dry_run));
     plan();
     return {};
+  }
+
+  void announce(const std::optional<PlannedTrial>& trial) const {
+    Estimate all;
+    if (trial) all += estimate_impact(trial->scenario, cluster_, past_.runs).estimate;
+    for (const Scenario& scenario : scenarios_)
+      if (const std::size_t has = runs_of(scenario.name); has < report_.repeats)
+        all += estimate_impact(scenario, cluster_, past_.runs)
+                   .estimate.times(static_cast<int>(report_.repeats - has));
+    if (all.runs > 0) fmt::print(stderr, "{} to run, which {}\n", all.runs, all.words());
   }
 
   // False: it left the cluster dirty.
@@ -141,6 +152,7 @@ Result<std::optional<GateReport>> run_gate(const Cluster& cluster, std::vector<S
   Gate gate(settings, cluster, std::move(scenarios));
   ERNSTFALL_CHECK(gate.look(stop));
   if (!gate.report().may_be_touched()) return gate.judged();
+  gate.announce(trial);
   if (trial) {
     ERNSTFALL_TRY(const bool clean, gate.try_upgrade(*trial, stop));
     if (!clean) return std::nullopt;

@@ -14,8 +14,15 @@
 namespace ernstfall {
 namespace {
 
-std::string outage_words(Nanos outage) {
-  return outage == Nanos() ? "nobody is cut off" : "users cut off for " + format_duration(outage);
+// Empty unless the hours or a budget have to leave more room than the estimate says.
+std::string reserve_words(const NightTurn& turn, const Estimate& estimate,
+                          const NightBudget& budget, bool has_window) {
+  Argv more;
+  if ((has_window || (budget.time && !turn.rehearses())) && turn.cost.time > estimate.time)
+    more.push_back(format_roughly(turn.cost.time));
+  if (budget.outage && !turn.rehearses() && turn.cost.outage > estimate.outage.value_or(Nanos()))
+    more.push_back(format_roughly(turn.cost.outage) + " of the outage budget");
+  return more.empty() ? "" : fmt::format("    needs room for at most {}\n", join(more, " and "));
 }
 
 // The proof lies on the node, which a dry run does not ask.
@@ -54,6 +61,7 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
                    cluster, known.runs);
   ERNSTFALL_TRY(std::optional<Nanos> open, open_for(cluster));
   const bool due = faults_are_due(settings.faults, known.nights, format_utc(wall_now()));
+  Estimate altogether;
   NightCost spent;
   NightCost rehearsal;  // outside the budget
   for (const NightTurn& turn : turns) {
@@ -63,13 +71,13 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
     if (!check_expected_targets(*turn.scenario, cluster, settings.consent.primary))
       why = NotRun::not_possible;
     if (!due && !turn.rehearses()) why = NotRun::not_due;
-    fmt::print("{:<34} {:<12} last verdict: {}\n    takes {}{}; {}\n", turn.scenario->name,
+    const Price price = estimate_impact(*turn.scenario, cluster, known.runs);
+    fmt::print("{:<34} {:<12} last verdict: {}\n    {}\n{}", turn.scenario->name,
                why ? name_of(*why) : "runs",
                turn.last_proof.empty() ? "never" : split(turn.last_proof, 'T').front(),
-               turn.measured ? "" : "about ", format_duration(turn.cost.time),
-               outage_words(turn.cost.outage));
-    if (const Price price = estimate_impact(*turn.scenario, cluster, known.runs);
-        price.one_copy_max != Nanos() || price.loses_unflushed_writes)
+               price.estimate.words(),
+               reserve_words(turn, price.estimate, settings.budget, open.has_value()));
+    if (price.one_copy_max != Nanos() || price.loses_unflushed_writes)
       fmt::print("    without a second copy: {}{}{}\n", one_copy_words(price),
                  price.line_bytes > 0
                      ? "; up to " + format_bytes(price.line_bytes) + " over the link"
@@ -78,12 +86,12 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
     if (why) continue;
     if (needs_proven_crash(*turn.scenario, cluster))
       fmt::print("    only if you have watched that node return from a crash by itself\n");
+    altogether += price.estimate;
     NightCost& sum = turn.rehearses() ? rehearsal : spent;
     sum.time += turn.cost.time;
     sum.outage += turn.cost.outage;
   }
-  fmt::print("altogether {}; {}\n", format_duration(spent.time + rehearsal.time),
-             outage_words(spent.outage + rehearsal.outage));
+  fmt::print("altogether {}\n", altogether.runs > 0 ? "it " + altogether.words() : "nothing runs");
   if (!due) fmt::print("{}\n", words_for(NotRun::not_due).english());
   if (due && settings.budget.is_set())
     fmt::print("each scenario has its turn within {} nightly runs\n",

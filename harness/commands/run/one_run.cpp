@@ -41,7 +41,7 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   made.outage_left = outage_left;
   const std::vector<RunSummary> before =
       past != nullptr ? past->runs : past_runs(runs, on.name, dry_run);
-  made.earlier = with_survival(earlier_runs(before, scenario.name), before, scenario.name, runs);
+  made.earlier = with_survival(earlier_runs(before, scenario), before, scenario.name, runs);
   made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
     return tell_emergency(on, folder, why, language);
   };

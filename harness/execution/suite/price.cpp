@@ -14,6 +14,8 @@ namespace {
 
 // To confirm and undo the fault, and for DRBD to connect again.
 constexpr Nanos kAroundFault = std::chrono::minutes(1);
+// Reading the nodes, settling and reading back come on top of what a scenario's file says.
+constexpr Nanos kAroundRun = std::chrono::minutes(3);
 // A resync may be slower than its line, but not much: then the stated rate is wrong.
 constexpr double kLineOverMeasured = 1.5;
 
@@ -152,6 +154,35 @@ class Pricing {
   Nanos apart_{};  // the longest time without a second copy, before resyncs of activity logs
 };
 
+// Its `hold` is only a limit.
+bool ends_when_done(const FaultStep& step) {
+  return step.end_when_recovered || rehearses(step);
+}
+
+Estimate estimate_of(const Scenario& scenario, const Price& price) {
+  const EarlierRuns& earlier = price.earlier;
+  Estimate estimate{.runs = 1, .outage = std::max(earlier.outage, earlier.open_outage)};
+  estimate.outage_is_open = earlier.open_outage > earlier.outage;
+  if (!estimate.outage && !price.is_rehearsal && price.faults_last.count() > 0)
+    estimate.runs_without_outage = 1;
+  if (earlier.took) {
+    // The file may ask for more today than it did then.
+    estimate.time = std::max(*earlier.took, shortest_run(scenario));
+    return estimate;
+  }
+  const bool has_limits =
+      std::ranges::any_of(scenario.faults, ends_when_done) || price.resync_max > Nanos();
+  estimate.time =
+      time_by_file(scenario) + user_load_cost(scenario).time + price.resync_max.value_or(Nanos());
+  if (has_limits)
+    estimate.time =
+        std::max(estimate.time, scenario.baseline + price.one_copy_max.value_or(Nanos()));
+  estimate.time_from = has_limits ? TimeFrom::limits : TimeFrom::file;
+  estimate.runs_without_time = 1;
+  estimate.lacks_resync = !price.resync_max;
+  return estimate;
+}
+
 }  // namespace
 
 Nanos shortest_run(const Scenario& scenario) {
@@ -162,7 +193,7 @@ Nanos shortest_run(const Scenario& scenario) {
     // A level is held, even by a fault that can also end by itself.
     const bool ends_alone =
         !scenario.threshold && type != nullptr && type->traits.has(FaultTrait::ends_by_itself);
-    const Nanos hold = ends_alone || step.end_when_recovered ? Nanos{} : step.hold;
+    const Nanos hold = ends_alone || ends_when_done(step) ? Nanos{} : step.hold;
     const Nanos pause = step.is_series() ? scenario.stable : step.pause;
     const int times = times_taken(step);
     faults = std::max(faults,
@@ -170,6 +201,13 @@ Nanos shortest_run(const Scenario& scenario) {
   }
   const Nanos reaction = scenario.attended ? scenario.attended->reaction : Nanos{};
   return scenario.baseline + std::max(faults, reaction) + scenario.stable;
+}
+
+Nanos time_by_file(const Scenario& scenario) {
+  Nanos time = shortest_run(scenario) + kAroundRun;
+  for (const FaultStep& step : scenario.faults)
+    if (ends_when_done(step)) time += step.hold * times_taken(step);
+  return time;
 }
 
 Nanos longest_hold(const FaultStep& step, const Scenario& scenario, const Cluster& cluster) {
@@ -204,6 +242,7 @@ Price price_of(const Scenario& scenario, const Cluster& cluster,
         scenario.is_series() && scenario.faults.front().sweep && !scenario.expect.undisturbed
             ? "each time the service fails over, a failback cuts users off again"
             : "if the service fails over, the failback cuts users off a second time");
+  price.estimate = estimate_of(scenario, price);
   return price;
 }
 

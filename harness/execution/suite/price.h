@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/execution/suite/estimate.h"
 #include "harness/foundation/core/json_fwd.h"
 #include "harness/foundation/drbd/resync.h"
 #include "harness/input/scenario/scenario.h"
@@ -30,6 +31,8 @@ struct EarlierRuns {
   // The longest of the scenario's latest runs.
   std::optional<Nanos> outage = {};
   std::optional<Nanos> one_copy = {};
+  std::optional<Nanos> took = {};
+  std::optional<Nanos> open_outage = {};  // a lower bound: the run ended early, or the outage never
   double resync_bits_per_s = 0;  // of the slowest recent resync of any scenario; 0: none was seen
   std::string product = {};      // as the service's status page names it
   // The newest run in which the cluster recovered during the fault: its date, and the faults' nodes.
@@ -39,6 +42,7 @@ struct EarlierRuns {
 
 struct Price {
   EarlierRuns earlier;
+  Estimate estimate;
   Nanos faults_last{};
   bool is_rehearsal = false;
   // The time without a second copy; no maximum: unknown.
@@ -61,6 +65,8 @@ Price price_of(const Scenario& scenario, const Cluster& cluster,
                const std::vector<CrashCost>& crash_costs, const EarlierRuns& earlier);
 // Baseline, faults, operator and stability, without settling.
 Nanos shortest_run(const Scenario& scenario);
+// What to reserve for a scenario that has never run, without a resync.
+Nanos time_by_file(const Scenario& scenario);
 // With the time for the scenario's runbook and its users' load.
 Nanos longest_hold(const FaultStep& step, const Scenario& scenario, const Cluster& cluster);
 bool fills_service_volume(const FaultStep& step, const Cluster& cluster);

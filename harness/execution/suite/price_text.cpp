@@ -7,12 +7,9 @@ namespace ernstfall {
 namespace {
 
 std::string outage_words(const Price& price) {
-  if (const auto& outage = price.earlier.outage)
-    return outage->count() == 0 ? "no outage in earlier runs"
-                                : fmt::format("up to {} in earlier runs", format_roughly(*outage));
-  if (price.is_rehearsal || price.faults_last.count() == 0) return "not expected";
-  return fmt::format("unknown before the first run; the fault lasts up to {}",
-                     format_roughly(price.faults_last));
+  const std::string words = price.estimate.outage_words();
+  if (price.estimate.runs_without_outage == 0) return words;
+  return fmt::format("{}; the fault lasts up to {}", words, format_roughly(price.faults_last));
 }
 
 std::string line_words(const Price& price) {
@@ -59,6 +56,7 @@ std::vector<std::string> describe_price(const Price& price) {
   std::string one_copy = one_copy_words(price);
   if (price.earlier.one_copy > Nanos() && price.one_copy_max > Nanos())
     one_copy += fmt::format("; up to {} in earlier runs", format_roughly(*price.earlier.one_copy));
+  add("takes", price.estimate.time_words());
   add("users cut off", outage_words(price));
   add("without a second copy", one_copy);
   add("over the slowest link", line_words(price));

@@ -18,16 +18,21 @@ WholePrice& WholePrice::operator+=(const WholePrice& more) {
   time += more.time;
   outage += more.outage;
   bytes += more.bytes;
+  is_measured = is_measured && more.is_measured;
   return *this;
 }
 
 std::string WholePrice::words(bool on_twin) const {
   const std::string duration =
-      fmt::format("{} in about {}", runs == 1 ? "one run" : fmt::format("up to {} runs", runs),
-                  format_roughly(time));
+      fmt::format("{} in {} {}{}", runs == 1 ? "one run" : fmt::format("up to {} runs", runs),
+                  is_measured ? "about" : "at most", format_roughly(time),
+                  is_measured ? ", as in earlier runs" : "");
   if (on_twin) return duration;
-  return fmt::format("{}; users may be cut off for {} of that; up to {} are sent", duration,
-                     format_roughly(outage), format_bytes(bytes));
+  return fmt::format("{}; {}; up to {} are sent", duration,
+                     outage == Nanos() ? "no outage is expected"
+                                       : fmt::format("users may be cut off for {} of that",
+                                                     format_roughly(outage)),
+                     format_bytes(bytes));
 }
 
 Result<std::string> suite_cost(const Scenario& scenario) {
@@ -47,21 +52,29 @@ Result<std::string> suite_cost(const Scenario& scenario) {
 
 Result<WholePrice> whole_price(const Scenario& scenario, const Price& each) {
   auto runs = static_cast<std::size_t>(scenario.repeat.at_most);
-  const Nanos outage = std::max(each.faults_last, each.earlier.outage.value_or(Nanos()));
-  Nanos time = scenario.baseline + outage + scenario.stable + kAroundEachRun;
+  const Estimate& known = each.estimate;
+  // A search may reach levels that its earlier runs did not.
+  const bool is_measured = known.runs_without_time == 0 && known.runs_without_outage == 0 &&
+                           !known.outage_is_open && !scenario.threshold;
+  Nanos outage = known.outage.value_or(Nanos());
+  const Nanos longest = std::max(each.faults_last, outage);
+  if (!is_measured && !each.is_rehearsal) outage = longest;
+  Nanos time =
+      is_measured ? known.time : scenario.baseline + longest + scenario.stable + kAroundEachRun;
   std::uint64_t bytes = each.line_bytes + each.user_load_bytes;
   for (const LoadSpec& load : scenario.loads)
     bytes += load.size_bytes * static_cast<std::uint64_t>(load.rate_hz * to_seconds(time.count()));
-  time += each.resync_max.value_or(each.resync_min);
+  if (!is_measured) time += each.resync_max.value_or(each.resync_min);
   // What a ramp uploads during a fault has to cross the line again afterwards.
-  if (scenario.capacity) time += each.faults_last / 2;
+  if (scenario.capacity && !is_measured) time += each.faults_last / 2;
+  if (known.runs_without_time == 0) time = std::max(time, known.time);
   if (const auto& threshold = scenario.threshold) {
     ERNSTFALL_TRY(const std::vector<ParamValue> levels, threshold_levels(*threshold));
     runs = ThresholdSearch(levels.size(), threshold->repeat).most_trials();
     time += threshold->settle;
   }
   return WholePrice{runs, time * static_cast<int>(runs), outage * static_cast<int>(runs),
-                    bytes * runs};
+                    bytes * runs, is_measured};
 }
 
 }  // namespace ernstfall

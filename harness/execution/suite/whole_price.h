@@ -8,8 +8,9 @@ namespace ernstfall {
 struct WholePrice {
   std::size_t runs = 0;
   Nanos time{};
-  Nanos outage{};  // how long faults are in effect
+  Nanos outage{};  // as in earlier runs, or else how long faults are in effect
   std::uint64_t bytes = 0;
+  bool is_measured = true;  // false: time and outage are only upper limits
 
   WholePrice& operator+=(const WholePrice& more);
   std::string words(bool on_twin = false) const;  // a twin has no users to cut off

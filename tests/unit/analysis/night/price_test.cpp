@@ -6,6 +6,7 @@
 
 #include "harness/analysis/night/plan.h"
 #include "harness/analysis/table/impact_estimate.h"
+#include "harness/execution/suite/whole_price.h"
 #include "harness/foundation/core/files.h"
 #include "tests/mocks/shipped_catalogue.h"
 #include "tests/mocks/temp_folder.h"
@@ -35,6 +36,18 @@ class RunPrice : public ::testing::Test {
   Price price(const std::string& name,
               const std::vector<CrashCost>& costs = {cost("r0", "")}) const {
     return price_of(shipped(name), cluster_, costs, {});
+  }
+  static RunSummary ran(const std::string& scenario, double duration_s,
+                        const OutageValue& outage = {0.0, 0.0}) {
+    RunSummary run;
+    run.scenario = scenario;
+    run.duration_s = duration_s;
+    run.counts = true;
+    run.outage = outage;
+    return run;
+  }
+  Estimate estimate(const std::string& name, const std::vector<RunSummary>& past = {}) const {
+    return estimate_impact(shipped(name), cluster_, past).estimate;
   }
   Cluster cluster_ = usual_cluster();
 };
@@ -91,8 +104,8 @@ TEST_F(RunPrice, AnUnknownLineIsLearnedFromAnEarlierRun) {
                               {"rto", {{"upper_ms", 50'000}, {"outage_observed", true}}}};
   const std::vector<RunSummary> past{summary_of(result)};
   EXPECT_EQ(estimate_impact(shipped("power-cycle-prod"), cluster_, past).resync_min, 10min);
-  EXPECT_EQ(earlier_runs(past, "kill-prod").outage, 50s);
-  EXPECT_EQ(earlier_runs(past, "power-cycle-prod").outage, std::nullopt);
+  EXPECT_EQ(earlier_runs(past, shipped("kill-prod")).outage, 50s);
+  EXPECT_EQ(earlier_runs(past, shipped("power-cycle-prod")).outage, std::nullopt);
 }
 
 TEST_F(RunPrice, ANightBeginsNoRunWhoseResyncOutlastsItsWindow) {
@@ -100,6 +113,68 @@ TEST_F(RunPrice, ANightBeginsNoRunWhoseResyncOutlastsItsWindow) {
   const NightTurn turn = turn_of(scenario, {});
   EXPECT_EQ(why_not_now(turn, {}, {}, 30min), std::nullopt);
   EXPECT_EQ(why_not_now(with_resync(turn, price("kill-prod")), {}, {}, 30min), NotRun::window);
+}
+
+TEST_F(RunPrice, WithoutARunALimitIsCalledALimit) {
+  EXPECT_EQ(estimate("rehearsal").words(),
+            "takes at most 19 min (not measured yet); users cut off: not expected");
+  EXPECT_EQ(estimate("kill-service").time_from, TimeFrom::file);
+  EXPECT_EQ(estimate("kill-prod").time_from, TimeFrom::limits);
+  EXPECT_EQ(estimate("kill-prod").outage_words(), "unknown before the first run");
+  EXPECT_LT(shortest_run(shipped("rehearsal")), 1min);
+  EXPECT_EQ(why_not_now(turn_of(shipped("rehearsal"), {}), {}, {}, 15min), NotRun::window);
+  cluster_ = usual_cluster();
+  EXPECT_THAT(estimate("kill-prod").time_words(), testing::HasSubstr("plus a resync"));
+}
+
+TEST_F(RunPrice, EarlierRunsReplaceTheLimitsButNotTheRoomForAResync) {
+  const std::vector past{ran("rehearsal", 103), ran("kill-prod", 170, {40e3, 41e3, true})};
+  EXPECT_EQ(estimate("rehearsal", past).time_words(), "about 103 s, as in earlier runs");
+  const Price cut = estimate_impact(shipped("kill-prod"), cluster_, past);
+  EXPECT_EQ(cut.estimate.words(),
+            "takes about 3 min, as in earlier runs; users cut off: up to 41 s in earlier runs");
+  const Scenario scenario = shipped("kill-prod");
+  EXPECT_GT(with_resync(turn_of(scenario, past), cut).cost.time, 30min);
+  Scenario thrice = scenario;
+  thrice.repeat.at_least = thrice.repeat.at_most = 3;
+  const WholePrice whole = whole_price(thrice, cut).value();
+  EXPECT_EQ(whole.time, 3 * 170s);
+  EXPECT_EQ(whole.outage, 3 * 41s);
+  EXPECT_THAT(whole_price(thrice, price("kill-prod")).value().words(),
+              testing::HasSubstr("at most"));
+  EXPECT_EQ(whole_price(shipped("rehearsal"), price("rehearsal")).value().outage, 0s);
+}
+
+TEST_F(RunPrice, OnlyARehearsalThatWentThroughStandsForAnother) {
+  std::vector past{ran("my-rehearsal", 103), ran("kill-service", 60)};
+  past.front().counts = false;
+  past.front().rehearsal.emplace();
+  EXPECT_EQ(estimate("rehearsal", past).time_from, TimeFrom::limits);
+  past.front().rehearsal->could_take_over = true;
+  EXPECT_EQ(estimate("rehearsal", past).time, 103s);
+  EXPECT_EQ(estimate("kill-prod", past).time_from, TimeFrom::limits);
+}
+
+TEST_F(RunPrice, AnOutageWithoutAnEndIsNotFree) {
+  const std::vector past{ran("kill-prod", 170), ran("kill-prod", 400, {300e3, {}, true})};
+  EXPECT_EQ(estimate("kill-prod", past).outage_words(), "at least 5 min in earlier runs");
+  EXPECT_EQ(turn_of(shipped("kill-prod"), past).cost.outage, 400s);
+}
+
+TEST_F(RunPrice, ALongerHoldOutdatesEarlierRuns) {
+  Scenario longer = shipped("kill-service");
+  longer.faults = {{.fault = "net.isolate", .on = "prod", .hold = 1h}};
+  const std::vector past{ran("kill-service", 60)};
+  EXPECT_GT(estimate_impact(longer, cluster_, past).estimate.time, 1h);
+  EXPECT_GT(turn_of(longer, past).cost.time, 1h);
+}
+
+TEST_F(RunPrice, ASumSaysHowMuchOfItIsMeasured) {
+  const std::vector past{ran("kill-prod", 170, {40e3, 41e3, true})};
+  Estimate sum = estimate("kill-prod", past).times(2);
+  sum += estimate("power-cycle-prod", past);
+  EXPECT_THAT(sum.time_words(), testing::ContainsRegex("^at most .*1 of 3 runs not measured"));
+  EXPECT_EQ(sum.outage_words(), "up to 82 s in earlier runs, and unknown for 1 of 3 runs");
 }
 
 TEST_F(RunPrice, NoProbeOfTheServiceGivesUpBeforeItsUsers) {

@@ -137,7 +137,8 @@ service: {url: "https://cloud.test/", user: tester, password: {env: HOME})";
   EXPECT_EQ(result.exit_code, 0) << result.err;
   EXPECT_THAT(result.out,
               AllOf(HasSubstr("kill-prod-while-mirror-is-behind"),
-                    HasSubstr("24 of 24 to run, at least "), Not(HasSubstr("no scenario"))));
+                    HasSubstr("24 of 24 to run, which takes "), HasSubstr("not measured yet"),
+                    HasSubstr("users cut off: unknown"), Not(HasSubstr("no scenario"))));
   EXPECT_THAT(plan("}").out, AllOf(HasSubstr("no scenario"), HasSubstr("has no service.units")));
   EXPECT_THAT(created(), IsEmpty());
 }
