@@ -25,7 +25,7 @@ Text not_survived(const RunReport& report) {
   if (outage.recovered_by == RecoveredBy::repair) return Msg::run_only_by_repair;
   const bool had_recovered = std::ranges::any_of(report.outages, [&](const OutageResult& earlier) {
     return earlier.number < outage.number && earlier.followed == OutageOrigin::fault &&
-           !earlier.needed_the_test();
+           earlier.followed_at == outage.followed_at && !earlier.needed_the_test();
   });
   if (had_recovered) return Msg::run_relapsed;
   if (outage.back_in_time == Verdict::pass) return Msg::run_in_time_after_fault;

@@ -67,8 +67,7 @@ const Conditions& conditions() {
 
 bool is_length_of(const OutageValue& length, const SeenOutage& outage) {
   const Failures& lead = outage.lead();
-  if (!length.lower_ms || !length.observed ||
-      *length.lower_ms < to_ms(lead.last_sent - lead.first_ended) - kSlackMs)
+  if (!length.lower_ms || !length.observed || *length.lower_ms < to_ms(lead.proven) - kSlackMs)
     return false;
   if (!length.upper_ms)
     return outage.ended_by == kNever &&
@@ -82,7 +81,8 @@ bool is_length_of(const OutageValue& length, const SeenOutage& outage) {
 bool had_lasted(double ms, const SeenOutage& outage, TimeNs until) {
   const Failures& lead = outage.lead();
   return until != kNever && ms <= to_ms(until - outage.began_after) + kSlackMs &&
-         ms >= to_ms(std::min(until, lead.last_sent) - lead.first_ended) - kSlackMs;
+         (!lead.is_unbroken ||
+          ms >= to_ms(std::min(until, lead.last_sent) - lead.first_ended) - kSlackMs);
 }
 
 bool ended_after(const OutageValue& time, const SeenOutage& outage, TimeNs from) {
@@ -91,10 +91,10 @@ bool ended_after(const OutageValue& time, const SeenOutage& outage, TimeNs from)
   const double most_ms = to_ms(outage.ended_by - std::min(from, lead.last_sent) + lead.first_ended -
                                outage.began_after);
   return from != kNever && time.lower_ms && time.upper_ms &&
-         *time.lower_ms >= to_ms(lead.last_sent - from) - kSlackMs &&
+         (!lead.is_unbroken || *time.lower_ms >= to_ms(lead.last_sent - from) - kSlackMs) &&
          *time.lower_ms <= to_ms(outage.ended_by - from) + kSlackMs &&
          *time.upper_ms >= to_ms(lead.answered_at - from) - kSlackMs &&
-         *time.upper_ms <= most_ms + kSlackMs;
+         (!lead.is_unbroken || *time.upper_ms <= most_ms + kSlackMs);
 }
 
 }  // namespace ernstfall::claims

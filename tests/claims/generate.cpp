@@ -6,6 +6,8 @@
 
 #include <random>
 
+#include "tests/claims/mishaps.h"
+
 namespace ernstfall::claims {
 namespace generator {
 namespace {
@@ -25,7 +27,7 @@ struct Trouble {
 
 class Generator {
  public:
-  explicit Generator(std::uint64_t seed) : random_(seed) {}
+  explicit Generator(std::uint64_t seed) : random_(seed), has_second_fault_(seed % 3 == 0) {}
 
   mocks::SyntheticRun make() {
     choose_scenario();
@@ -87,7 +89,7 @@ class Generator {
     calm();
   }
   void further_outage(unsigned once_in) {
-    if (troubles_.size() == 4 || !one_in(once_in)) return;
+    if (troubles_.size() >= 4 || !one_in(once_in)) return;
     begin_trouble();
     end_trouble();
   }
@@ -101,21 +103,45 @@ class Generator {
   void phase(const char* name) {
     out_.run_event(now_s_, kinds::kPhase, fmt::format(R"({{"phase":"{}"}})", name));
   }
-  void fault_event(double at_s, std::string_view kind, const std::string& more = "") {
-    const FaultStep& fault = scenario_.faults.front();
-    out_.run_event(
-        at_s, kind,
-        fmt::format(R"({{"fault":"{}","node":"{}","index":0{}}})", fault.fault, fault.on, more));
+  void fault_event(double at_s, std::string_view kind, std::size_t index = 0,
+                   const std::string& more = "") {
+    const FaultStep& fault = scenario_.faults.at(index);
+    out_.run_event(at_s, kind,
+                   fmt::format(R"({{"fault":"{}","node":"{}","index":{},"step":{}{}}})",
+                               fault.fault, fault.on, index, index, more));
+  }
+  void inject(std::size_t index) {
+    fault_event(now_s_ - 0.2, kinds::kFaultIntended, index);
+    fault_event(now_s_, kinds::kFaultApplied, index);
+    fault_event(now_s_ + 1, kinds::kFaultConfirmed, index,
+                fmt::format(R"(,"effect_from_ns":{})", seconds_ns(now_s_)));
+  }
+  void undo(std::size_t index) {
+    fault_event(now_s_, kinds::kFaultUndoBegin, index);
+    fault_event(now_s_ + 1, kinds::kFaultUndone, index);
+  }
+  void inject_second_fault() {
+    scenario_.faults.push_back({.fault = "net.throttle", .on = "mirror"});
+    inject(1);
+  }
+
+  // After the first is over. Users notice nothing, are served again during it, or only after it.
+  void play_second_fault() {
+    inject_second_fault();
+    const End end = one_of({End::no_outage, End::itself, End::undo});
+    if (end == End::no_outage) calm();
+    if (end != End::no_outage) begin_trouble();
+    if (end == End::itself) end_trouble();
+    undo(1);
+    now_s_ += margin_s() + (3 * period_s_) + between(0, 20);
+    if (end == End::undo) end_trouble();
   }
 
   void play_fault() {
     phase("baseline");
     now_s_ = effect_s_ = (22 * period_s_) + between(10, 12);
     out_.run_event(now_s_ - 1, kinds::kBaseline, R"({"ok":true})");
-    fault_event(now_s_ - 0.2, kinds::kFaultIntended);
-    fault_event(now_s_, kinds::kFaultApplied);
-    fault_event(now_s_ + 1, kinds::kFaultConfirmed,
-                fmt::format(R"(,"effect_from_ns":{})", seconds_ns(now_s_)));
+    inject(0);
     if (end_ == End::no_outage) return calm();
     // A cluster may also recover at first, and fail again before the undo.
     if (end_ == End::undo) further_outage(4);
@@ -131,8 +157,14 @@ class Generator {
   }
 
   void play_recovery() {
-    fault_event(now_s_, kinds::kFaultUndoBegin);
-    fault_event(now_s_ + 1, kinds::kFaultUndone);
+    const bool has_both =
+        has_second_fault_ && (end_ == End::repair || end_ == End::never || one_in(3));
+    if (has_both) {
+      inject_second_fault();
+      calm();
+      undo(1);
+    }
+    undo(0);
     now_s_ += margin_s() + (3 * period_s_) + between(0, 20);
     connected_s_ = now_s_ - 1;
     if (end_ == End::repair) {
@@ -141,6 +173,7 @@ class Generator {
       now_s_ += margin_s() + (3 * period_s_);
     }
     if (end_ == End::undo || end_ == End::repair) end_trouble();
+    if (has_second_fault_ && !has_both) play_second_fault();
     if (end_ != End::never) further_outage(2);
     whole_s_ = ++now_s_;
     out_.run_event(whole_s_ + 0.5, kinds::kRedundancy);
@@ -236,6 +269,7 @@ class Generator {
   }
 
   std::mt19937_64 random_;
+  bool has_second_fault_;
   mocks::HistoryBuilder out_;
   Scenario scenario_;
   End end_ = End::no_outage;
@@ -255,7 +289,9 @@ class Generator {
 }  // namespace generator
 
 mocks::SyntheticRun generate_run(std::uint64_t seed) {
-  return generator::Generator(seed).make();
+  mocks::SyntheticRun run = generator::Generator(seed).make();
+  add_mishaps(run.history, seed);
+  return run;
 }
 
 }  // namespace ernstfall::claims

@@ -1,4 +1,4 @@
-// generate: the history of a run with up to four outages, as a seed chooses it.
+// generate: the history of a run with its outages and mishaps, as a seed chooses them.
 #pragma once
 
 #include "tests/mocks/synthetic_run.h"

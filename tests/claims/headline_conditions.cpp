@@ -53,7 +53,7 @@ bool may_be_too_long(C c, O o) {
 
 bool is_surely_too_long(C c, O o) {
   const auto& limit = c.scenario.expect.rto_max;
-  return limit && is_judged(c, o) &&
+  return limit && is_judged(c, o) && o.lead().is_unbroken &&
          judged_until(c, o, o.lead().last_sent) - o.lead().first_ended > limit->count();
 }
 
@@ -98,8 +98,12 @@ void add_recovery(Conditions& table) {
              o.ended_by - c.seen.undo_in(o) > limit_ns(c);
     });
   });
-  table.add({"run_relapsed"},
-            is_back_after_undo([](C c, O o, TimeNs) { return &o != &c.seen.outages.front(); }));
+  table.add({"run_relapsed"}, is_back_after_undo([](C c, O o, TimeNs) {
+              if (&o == &c.seen.outages.front()) return false;
+              return std::ranges::none_of(c.seen.faults, [&o](const SeenFault& fault) {
+                return (&o - 1)->ended_by < fault.effect && fault.effect < o.began_after + 1;
+              });
+            }));
   table.add({"run_only_by_repair"}, [](C c) {
     return in_some_outage(
         c, [&c](O o) { return may_outlast_fault(c, o) && c.seen.repair_in(o) != kNever; });

@@ -34,6 +34,39 @@ Failures summary_of(const Source& probe, const std::vector<const Sample*>& reque
   return all;
 }
 
+// Missed slots for longer than `stable` may hide a lasting recovery.
+void take_breaks(Failures& failures, const History& history,
+                 const std::vector<const Sample*>& requests, Nanos stable) {
+  const Sample* first = requests.front();
+  const Sample* previous = first;
+  for (const Sample* request : requests) {
+    if (is_good(request)) continue;
+    const auto is_missed_between = [&](const Sample& one) {
+      return one.source == request->source && one.outcome == Outcome::missed &&
+             one.scheduled > previous->scheduled && one.scheduled < request->scheduled;
+    };
+    if (request->started - previous->started > stable.count() &&
+        std::ranges::any_of(history.samples, is_missed_between)) {
+      first = request;
+      failures.is_unbroken = false;
+    }
+    failures.proven = std::max(failures.proven, request->started - first->ended);
+    previous = request;
+  }
+}
+
+using Requests = std::vector<const Sample*>::const_iterator;
+
+// The first of the good answers in [begin, end) that go on for `stable` without a long silence.
+Requests lasting_from(Requests begin, Requests end, const Source& probe, Nanos stable) {
+  const TimeNs longest_silence = std::max(stable.count() / 2, 3 * probe.period_ns);
+  for (auto one = begin; one != end; ++one) {
+    if (one != begin && (*one)->scheduled - (*(one - 1))->ended > longest_silence) begin = one;
+    if ((*one)->ended - (*begin)->ended >= stable.count()) return begin;
+  }
+  return end;
+}
+
 void add_to(SeenOutage& outage, const Failures& failures) {
   outage.by_probe.push_back(failures);
   outage.began_after = std::min(outage.began_after, failures.last_good_sent);
@@ -95,17 +128,16 @@ std::vector<Failures> Oracle::failures_of(const Source& probe, Nanos stable) con
     while (!lasts && next != all.end()) {
       end = std::find_if(next, all.end(), is_good);
       next = std::find_if_not(end, all.end(), is_good);
-      lasts = std::any_of(end, next, [&](const Sample* one) {
-        return one->ended - (*end)->ended >= stable.count();
-      });
+      lasts = lasting_from(end, next, probe, stable) != next;
     }
     Failures& failures = found.emplace_back(summary_of(probe, {begin, end}));
+    take_breaks(failures, history, {begin, end}, stable);
     failures.last_good_sent = std::max(begin == all.begin() ? 0 : (*(begin - 1))->started, from);
     // A request that is on its way when the fault strikes does not date the outage.
     failures.first_sent =
         std::clamp(from + effect_slack(), failures.first_sent, failures.first_ended);
     failures.answered_again = end != next;
-    for (auto good = end; lasts && good != next; ++good)
+    for (auto good = lasting_from(end, next, probe, stable); good != next; ++good)
       failures.answered_at = std::min(failures.answered_at, (*good)->ended);
     begin = next;
   }
@@ -210,6 +242,11 @@ TimeNs Oracle::effect_slack() const {
 
 TimeNs Oracle::inspection() const {
   return std::min(first("run.phase", "verify"), first("run.phase", "collect"));
+}
+
+bool Oracle::ends_early() const {
+  return (history.truncated || has("run.aborted", "end_taken_over")) && inspection() == kNever &&
+         !has("operator.restore");
 }
 
 bool Oracle::may_begin_in_fault(const SeenOutage& outage) const {

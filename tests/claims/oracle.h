@@ -27,6 +27,8 @@ struct Failures {
   std::size_t sent = 0;
   std::size_t failed = 0;
   std::size_t timed_out = 0;
+  TimeNs proven = 0;  // the longest stretch of it in which no missed slots could hide a recovery
+  bool is_unbroken = true;
   TimeNs longest_run = 0;  // of failures without a good answer in between
 };
 
@@ -83,6 +85,8 @@ class Oracle {
   // How much later the fault may have taken effect.
   TimeNs effect_slack() const;
   TimeNs inspection() const;  // when Ernstfall began to compare the nodes and to read files back
+  // The harness died before the failback or the inspection began.
+  bool ends_early() const;
   bool may_begin_in_fault(const SeenOutage& outage) const;
   bool surely_begins_in_fault(const SeenOutage& outage) const;
   // Whether an undo or a repair began while it lasted.

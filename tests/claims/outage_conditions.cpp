@@ -97,7 +97,7 @@ bool is_in_resync(C claim, O outage) {
   const auto ends = claim.seen.events("drbd.line", "replication:Established");
   const TimeNs bitmap = claim.seen.first("drbd.line", "replication:WFBitMap", claim.seen.effect());
   return std::min(began, bitmap) <= outage.lead().first_ended &&
-         (ends.empty() || ends.back()->at < began || ends.back()->at >= outage.began_after);
+         (ends.empty() || ends.back()->at <= began || ends.back()->at >= outage.began_after);
 }
 
 void add_kinds(Conditions& table) {
@@ -248,7 +248,7 @@ void add_whole_run(Conditions& table) {
     double least_ms = 0;
     double most_ms = 0;
     for (O o : c.seen.outages) {
-      least_ms += to_ms(std::max<TimeNs>(0, o.lead().last_sent - o.lead().first_ended)) - kSlackMs;
+      least_ms += to_ms(o.lead().proven) - kSlackMs;
       most_ms += to_ms(o.ended_by - o.began_after) + kSlackMs;
     }
     const OutageValue sum = c.shown();
@@ -268,6 +268,15 @@ void add_limits(Conditions& table) {
             [](C c, O o) { return is_length_of(c.span(1), o) && is_ended_by_repair(c, o); });
   table.add({"rto_after_undo"},
             [](C c, O o) { return ended_after(c.span(1), o, c.seen.undo_in(o)); });
+  table.add({"rto_still_after_undo"}, [](C c, O o) {
+    return o.ended_by == kNever && c.ms(1) > c.ms(3) &&
+           c.ms(1) <= to_ms(o.ended_after - c.seen.undo_in(o)) + kSlackMs;
+  });
+  table.add({"rto_room_for_another"}, [](C c) {
+    return !c.seen.outages.empty() && c.ms(1) > to_ms(c.scenario.expect.rto_max->count());
+  });
+  table.add({"check_record_ends"}, [](C c) { return c.seen.ends_early(); });
+  table.add({"recovers_unseen"}, [](C c) { return !c.seen.outages.empty(); });
   table.add({"rto_over"}, [=](C c) { return time_in(c).lower_ms > c.ms(2); });
   table.add({"rto_within"},
             [=](C c) { return c.seen.outages.empty() || time_in(c).upper_ms <= c.ms(2); });

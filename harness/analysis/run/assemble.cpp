@@ -91,13 +91,14 @@ RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const
     return RunVerdict::violated;
   const bool valid = facts.baseline_ok.value_or(true) &&
                      (!input.scenario.touches_anything() || facts.all_confirmed());
+  const bool can_fail = valid || (facts.baseline_ok.value_or(true) && facts.is_confirmed_so_far());
   bool unknown =
       !valid || facts.aborted.has_value() || report.history_truncated || report.checks.empty();
   for (const CheckResult& check : report.checks) {
     const CheckType* const type = find_check(check.name);
     const bool needs_no_fault =
         type != nullptr && (type->invariant != Invariant::none || !type->needs_fault);
-    if (check.verdict == Verdict::fail && (valid || needs_no_fault)) return RunVerdict::violated;
+    if (check.verdict == Verdict::fail && (can_fail || needs_no_fault)) return RunVerdict::violated;
     unknown = unknown || check.verdict != Verdict::pass;
   }
   return unknown ? RunVerdict::inconclusive : RunVerdict::pass;

@@ -133,7 +133,8 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
   if (facts.faults.empty()) return Msg::why_no_fault;
   if (report.soak) return sentences(soak_story(report), open_questions(report));
   if (report.faults.front().problem.id == Msg::rec_may_have_ended) return Msg::why_ended_early;
-  if (!facts.all_confirmed())
+  if (!facts.all_confirmed() &&
+      !(report.verdict == RunVerdict::violated && facts.is_confirmed_so_far()))
     return report.faults.front().problem.empty()
                ? Text(Msg::why_not_seen)
                : Text(Msg::why_not_seen_because, {inner(report.faults.front().problem)});

@@ -116,7 +116,12 @@ Text until_the_undo(const RunReport& report, const RunFacts& facts, const Cluste
     return {Msg::why_runbook_failed, {failed->step, failed->node, failed->detail}};
   if (!rto.undo_at || rto.until_undo_ms <= 0) return {};
   const DurationValue waited{rto.until_undo_ms.value_or(0)};
-  if (!promotion_helps(report, cluster)) return {Msg::why_not_back_within, {waited}};
+  // The standby may have taken over long before a later fault.
+  const bool is_of_later_step = std::ranges::any_of(facts.faults, [&](const FaultFacts& fault) {
+    return fault.step != facts.faults.front().step && fault.effect_at == rto.followed_at;
+  });
+  if (is_of_later_step || !promotion_helps(report, cluster))
+    return {Msg::why_not_back_within, {waited}};
   return {was_promoted_by(*rto.undo_at, rto) ? Msg::why_takeover_unfinished : Msg::why_no_takeover,
           {survivor_of(report, cluster), waited}};
 }

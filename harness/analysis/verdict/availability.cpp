@@ -50,24 +50,57 @@ std::size_t absent_slots(const std::vector<const Sample*>& samples, const Source
   return expected > samples.size() ? expected - samples.size() : 0;
 }
 
-Text distrust(const Tally& before, const Tally& whole) {
+Text distrust_baseline(const Tally& before) {
   if (before.good + before.bad < kFewestAnswers)
     return {Msg::av_few_answers,
             {plain_number(before.good + before.bad), plain_number(kFewestAnswers)}};
   if (before.share_good() < kMinBaselineShare)
     return {Msg::av_bad_baseline,
             {NumberValue{100 * before.share_good(), 2}, NumberValue{100 * kMinBaselineShare, 0}}};
-  if (before.share_missed() > kMaxMissedShare || whole.share_missed() > kMaxMissedShare)
-    return {Msg::av_missed,
-            {plain_number(whole.missed), plain_number(whole.slots()),
-             NumberValue{100 * kMaxMissedShare, 0}}};
   return {};
 }
 
 // The check `rto` holds such an outage against expect.back_after_max.
 bool is_limited_after_undo(const Outage& outage, const RunFacts& facts, const Scenario& scenario) {
-  return scenario.expect.back_after_max && outage.ended_by &&
-         undone_between(facts, outage.began_after, *outage.ended_by) != nullptr;
+  return scenario.expect.back_after_max &&
+         undone_between(facts, outage.began_after, outage.ended_by.value_or(kForever)) != nullptr;
+}
+
+CheckResult judge_gap(const CheckContext& context, const Source& source, const Outage& gap,
+                      TimeNs observed_until, const Text& share) {
+  CheckResult judged =
+      pass_because(share, {{gap.first_bad->started,
+                            source.name,
+                            {Msg::av_gap_begins, {inner(describe_sample(*gap.first_bad))}}}});
+  // A single failed request spans no time that could be called a gap.
+  if (!gap.ended_by || gap.lower_ns() > 0)
+    judged.message = {gap.ended_by ? Msg::av_gap : Msg::av_gap_open,
+                      {inner(share), duration_value(Nanos(gap.lower_ns()))}};
+  const auto& limit = context.scenario.expect.rto_max;
+  const bool too_long = limit && gap.lower_ns() > limit->count() &&
+                        !is_limited_after_undo(gap, context.facts, context.scenario);
+  if (too_long || context.stays_down(gap, observed_until))
+    judged.verdict = Verdict::fail;
+  else if (!gap.ended_by)
+    judged.verdict = Verdict::unknown;  // its full length was not observed
+  if (too_long)
+    judged.message = {Msg::check_with_allowed, {inner(judged.message), duration_value(*limit)}};
+  return judged;
+}
+
+// The gap with the worst verdict decides, and of several the longest.
+CheckResult judge_gaps(const CheckContext& context, const Source& source, const ProbeOutages& found,
+                       const Text& share) {
+  CheckResult worst = pass_because(share);
+  TimeNs worst_ns = -1;
+  for (const Outage& gap : found.outages) {
+    if (after_recovery(gap, context.facts)) continue;
+    CheckResult judged = judge_gap(context, source, gap, found.observed_until, share);
+    if (std::pair(judged.verdict, gap.lower_ns()) <= std::pair(worst.verdict, worst_ns)) continue;
+    worst = std::move(judged);
+    worst_ns = gap.lower_ns();
+  }
+  return worst;
 }
 
 CheckResult judge_probe(const CheckContext& context, const Source& source,
@@ -84,38 +117,19 @@ CheckResult judge_probe(const CheckContext& context, const Source& source,
     if (sample->ended <= baseline.until) before.add(outcome);
   }
   whole.missed += absent_slots(samples, source);
-  if (const Text why = distrust(before, whole); !why.empty())
+  if (const Text why = distrust_baseline(before); !why.empty())
     return unknown_because({Msg::labelled, {source.name, inner(why)}});
   const ProbeOutages found = find_outages(samples, source, facts.effect_at(), context.scenario);
-  const Outage* worst = nullptr;
-  for (const Outage& outage : found.outages)
-    if (!after_recovery(outage, facts) &&
-        (worst == nullptr || outage.lower_ns() > worst->lower_ns()))
-      worst = &outage;
   CheckResult judged =
-      pass_because({Msg::av_share, {source.name, NumberValue{100 * whole.share_good(), 2}}});
-  if (worst == nullptr) return judged;
-  // A single failed request spans no time that could be called a gap.
-  if (!worst->ended_by || worst->lower_ns() > 0)
-    judged.message = {worst->ended_by ? Msg::av_gap : Msg::av_gap_open,
-                      {inner(judged.message), duration_value(Nanos(worst->lower_ns()))}};
-  if (worst->first_bad != nullptr)
-    judged.evidence.push_back({worst->first_bad->started,
-                               source.name,
-                               {Msg::av_gap_begins, {inner(describe_sample(*worst->first_bad))}}});
-  const auto& limit = context.scenario.expect.rto_max;
-  const bool too_long = limit && worst->lower_ns() > limit->count() &&
-                        !is_limited_after_undo(*worst, facts, context.scenario);
-  const bool stays_down =
-      !worst->ended_by && !worst->answers_at_end && !is_cut(context.history) && facts.undone_at() &&
-      worst->ended_after >= found.observed_until - 2 * context.scenario.stable.count();
-  if (too_long || stays_down)
-    judged.verdict = Verdict::fail;
-  else if (!worst->ended_by)
-    judged.verdict = Verdict::unknown;  // its full length was not observed
-  if (too_long)
-    judged.message = {Msg::check_with_allowed, {inner(judged.message), duration_value(*limit)}};
-  return judged;
+      judge_gaps(context, source, found,
+                 {Msg::av_share, {source.name, NumberValue{100 * whole.share_good(), 2}}});
+  // Missed slots can hide a gap, but cannot make one up.
+  if (judged.verdict == Verdict::fail ||
+      std::max(before.share_missed(), whole.share_missed()) <= kMaxMissedShare)
+    return judged;
+  const Text missed(Msg::av_missed, {plain_number(whole.missed), plain_number(whole.slots()),
+                                     NumberValue{100 * kMaxMissedShare, 0}});
+  return unknown_because({Msg::labelled, {source.name, inner(missed)}});
 }
 
 bool applies(const Cluster& cluster, const Scenario&) {

@@ -15,11 +15,10 @@ bool has_data(const CheckContext& context) {
 
 CheckResult judge(const CheckContext& context) {
   const RpoResult rpo = measure_on_cluster(context.history, context.facts);
+  const Text unread(Msg::rpo_unread, {CountValue{rpo.unaudited}, CountValue{rpo.acknowledged}});
   if (rpo.broken == 0)
-    return rpo.acknowledged > 0 && rpo.unaudited == 0
-               ? pass_because(Msg::bf_none)
-               : unknown_because(
-                     {Msg::rpo_unread, {CountValue{rpo.unaudited}, CountValue{rpo.acknowledged}}});
+    return rpo.acknowledged > 0 && rpo.unaudited == 0 ? pass_because(Msg::bf_none)
+                                                      : unknown_because(unread);
   // They count as lost, so the same limit applies.
   const std::uint64_t allowed = context.scenario.expect.lost_max.value_or(0);
   CheckResult result{.verdict = rpo.broken > allowed ? Verdict::fail : Verdict::pass};
@@ -33,6 +32,7 @@ CheckResult judge(const CheckContext& context) {
   for (const auto& [found_as, count] : counts)
     kinds.push_back({Msg::bf_count, {CountValue{count}, inner(found_text(found_as))}});
   result.message = {Msg::bf_found, {CountValue{rpo.broken}, std::move(kinds)}};
+  if (rpo.unaudited > 0 && result.verdict == Verdict::pass) result.add(unknown_because(unread));
   if (!rpo.kept_in.empty()) result.message = clauses(result.message, {Msg::bf_kept, {rpo.kept_in}});
   return result;
 }

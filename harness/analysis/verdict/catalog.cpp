@@ -2,11 +2,15 @@
 #include <exception>
 
 #include "harness/analysis/verdict/check.h"
+#include "harness/analysis/verdict/samples.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {
+
+// As long as a run that nobody stops waits at least, before it gives the service up.
+constexpr TimeNs kTimeToComeBack = 30 * kNsPerSecond;
 
 void take_worst_resource(const CheckType& check, const CheckContext& context, CheckResult& worst) {
   std::string resources = context.cluster.drbd->resource;
@@ -22,6 +26,18 @@ void take_worst_resource(const CheckType& check, const CheckContext& context, Ch
 }
 
 }  // namespace
+
+bool CheckContext::ends_early() const {
+  return (is_cut(history) || facts.was_taken_over) && !facts.judged_until() &&
+         !facts.first_restore_at();
+}
+
+bool CheckContext::stays_down(const Outage& outage, TimeNs observed_until) const {
+  const std::optional<TimeNs> undone = facts.undone_at();
+  if (outage.ended_by || outage.answers_at_end || !undone || ends_early()) return false;
+  return outage.ended_after >= *undone + (facts.aborted ? kTimeToComeBack : 0) &&
+         outage.ended_after >= observed_until - 2 * scenario.stable.count();
+}
 
 std::span<const CheckType* const> all_checks() {
   return kAllChecks;
@@ -76,6 +92,9 @@ CheckResult run_check(const CheckType& check, const CheckContext& context) {
     result.verdict = Verdict::unknown;
     result.message = {Msg::check_itself_failed, {error.what()}};
   }
+  // An observer that is unknown would mean a blind stretch.
+  if (result.verdict == Verdict::pass && context.ends_early() && &check != &kObserver)
+    result.worsen(Verdict::unknown, {Msg::check_record_ends, {inner(result.message)}});
   result.name = std::string(check.name);
   if (result.evidence.size() > CheckResult::kMaxEvidence)
     result.evidence.resize(CheckResult::kMaxEvidence);

@@ -25,6 +25,11 @@ struct CheckContext {
   NodeTimes times = NodeTimes(history);
   DrbdTimeline drbd = fold_drbd(history, cluster, facts);
   RunOutages outages = measure_outages(history, scenario, facts);
+
+  // The record stops before the recovery was over, so nothing is known to have held to the end.
+  bool ends_early() const;
+  // The outage lasted to the last sample, although the faults were gone and it had time to end.
+  bool stays_down(const Outage& outage, TimeNs observed_until) const;
 };
 
 // What must hold whatever the fault is: broken once, the cluster is unsafe, and the run is violated
@@ -56,7 +61,7 @@ Invariant invariant_of(std::string_view check);  // none for unknown names too
 // Whether the scenario probes the service if its expectations or writes require that. Reports all
 // problems at once, with locations.
 Status check_service_is_watched(const Scenario& scenario);
-// Runs one check; an exception becomes unknown with the exception's text.
+// Runs one check. An exception becomes unknown with its text, and so does a pass that ends_early().
 CheckResult run_check(const CheckType& check, const CheckContext& context);
 
 }  // namespace ernstfall

@@ -104,6 +104,14 @@ void add_reason(const CheckContext& context, CheckResult& result) {
     }
 }
 
+// A copy that was not whole when the limit had passed is late, whatever came after the record.
+bool is_overdue(const CheckContext& context, const CheckResult& node) {
+  const auto& allowed = context.scenario.expect.redundancy_max;
+  const RunFacts& facts = context.facts;
+  return node.verdict == Verdict::fail && allowed && facts.effect_at() && !facts.redundancy_at &&
+         node.evidence.front().at > *facts.effect_at() + allowed->count();
+}
+
 CheckResult judge_replicas(const CheckContext& context) {
   const RunFacts& facts = context.facts;
   const std::vector<DrbdNodeTimeline>& nodes = context.drbd.nodes;
@@ -111,12 +119,14 @@ CheckResult judge_replicas(const CheckContext& context) {
       facts.redundancy_at.value_or(facts.undone_at().value_or(facts.effect_at().value_or(0)));
   CheckResult result = nodes.empty() ? unknown_because(Msg::conv_no_node)
                                      : pass_because({Msg::conv_all, {plain_number(nodes.size())}});
+  bool is_late = false;
   for (const DrbdNodeTimeline& node : nodes) {
     const CheckResult end = judge_node(node, context.cluster, not_before);
+    is_late = is_late || is_overdue(context, end);
     result.worsen(end.verdict, end.message);
     result.evidence.insert(result.evidence.end(), end.evidence.begin(), end.evidence.end());
   }
-  if (result.verdict == Verdict::fail && is_cut(context.history))
+  if (result.verdict == Verdict::fail && is_cut(context.history) && !is_late)
     result = unknown_because({Msg::conv_cut, {inner(result.message)}}, result.evidence);
   if (result.verdict == Verdict::fail) add_reason(context, result);
   judge_time(context, result);
@@ -126,14 +136,20 @@ CheckResult judge_replicas(const CheckContext& context) {
 CheckResult judge_nodes(const CheckContext& context) {
   const std::optional<TimeNs> effect = context.facts.effect_at();
   const NodesReady ready = nodes_ready(context.history, effect.value_or(0));
-  if (ready.nodes.empty() || !ready.heard_at_end || is_cut(context.history))
-    return unknown_because(Msg::conv_api_silent);
+  const bool is_timed =
+      ready.back && effect && !context.scenario.soak && !context.scenario.is_series();
+  const Msg time_words = context.cluster.drbd ? Msg::conv_ready_time : Msg::conv_time;
+  if (ready.nodes.empty() || !ready.heard_at_end || is_cut(context.history)) {
+    CheckResult open = unknown_because(Msg::conv_api_silent);
+    const auto& allowed = context.scenario.expect.redundancy_max;
+    if (is_timed && allowed && Nanos(ready.back->lower - *effect) > *allowed)
+      took(context.scenario, time_words, Nanos(ready.back->at - *effect), open);
+    return open;
+  }
   if (!ready.missing.empty()) return fail_because({Msg::conv_not_ready, {*ready.missing.begin()}});
   CheckResult result = pass_because({Msg::conv_all_ready, {plain_number(ready.nodes.size())}});
   if (ready.kept && !context.cluster.drbd) result.add(pass_because(Msg::conv_kept));
-  if (ready.back && effect && !context.scenario.soak && !context.scenario.is_series())
-    took(context.scenario, context.cluster.drbd ? Msg::conv_ready_time : Msg::conv_time,
-         Nanos(ready.back->at - *effect), result);
+  if (is_timed) took(context.scenario, time_words, Nanos(ready.back->at - *effect), result);
   return result;
 }
 

@@ -109,8 +109,8 @@ std::vector<BlindStretch> without_witnesses(const History& history) {
 std::vector<BlindStretch> in_the_way(const CheckContext& context) {
   const RunFacts& facts = context.facts;
   TimeNs until = facts.undone_at().value_or(facts.end);
-  if (const auto& outage = context.outages.longest().outage)
-    until = std::max(until, outage->ended_by.value_or(facts.end));
+  for (const RtoMeasurement& one : context.outages.all)
+    if (one.is_judged) until = std::max(until, one.up_at.value_or(facts.end));
   until += context.scenario.stable.count();
   std::vector<BlindStretch> found = context.history.blind;
   std::erase_if(found, [&](const BlindStretch& one) {

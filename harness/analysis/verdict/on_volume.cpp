@@ -92,9 +92,10 @@ CheckResult judge(const CheckContext& context) {
     for (const auto& [key, stray] : looks.strays) {
       result.evidence.push_back({stray.first, node, stray.where});
       const auto next = std::ranges::upper_bound(looks.at, stray.last);
-      if (stray.last - stray.first > kFailedStartMax || next == looks.at.end())
+      const bool is_last = next == looks.at.end();
+      if (stray.last - stray.first > kFailedStartMax || (is_last && !context.ends_early()))
         find(Verdict::fail, {Msg::vol_off, {inner(stray.where)}});
-      else if (*next - stray.last > unseen_max_ns)
+      else if (is_last || *next - stray.last > unseen_max_ns)
         find(Verdict::unknown, {Msg::vol_end_unseen, {inner(stray.where)}});
       else
         find(Verdict::pass, {Msg::vol_failed_start, {inner(stray.where)}});

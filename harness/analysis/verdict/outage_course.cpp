@@ -104,7 +104,10 @@ void OutageCourses::take_origin(OutageFigures& figures, const Outage& outage) {
 void OutageCourses::take_end(OutageFigures& figures, const Outage& outage) const {
   const TimeNs end = outage.ended_by.value_or(kForever);
   const auto lasted_ms = [&](TimeNs until) {
-    return std::min(figures.lower_ms.value_or(0), to_ms(until - outage.began_by));
+    const TimeNs before_break = std::min(outage.longest_before_ns, until - outage.began_by);
+    const TimeNs proven =
+        std::max(before_break, until - outage.seen_again_at.value_or(outage.began_by));
+    return std::min(figures.lower_ms.value_or(0), to_ms(proven));
   };
   if (const FaultFacts* undone = undone_between(facts_, outage.began_by, end)) {
     figures.undo_at = undone->undo_begin_at;

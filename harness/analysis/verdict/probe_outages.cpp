@@ -146,8 +146,7 @@ ProbeOutages find_outages(const std::vector<const Sample*>& samples, const Sourc
     result.observed_until = std::max(result.observed_until, sample->ended);
     const bool slots_missing = previous != nullptr && source.period_ns > 0 &&
                                sample->scheduled - previous->scheduled > source.period_ns * 3 / 2;
-    if (slots_missing)
-      result.longest_gap_ns = std::max(result.longest_gap_ns, sample->ended - previous->started);
+    if (slots_missing) result.gaps.push_back({previous, sample});
     walk.take(*sample);
     previous = sample;
   }

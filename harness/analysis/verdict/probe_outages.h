@@ -57,7 +57,13 @@ struct ProbeOutages {
   std::size_t missed = 0;       // slots after `from` that are not
   bool good_before = false;     // there was a good sample before the first bad one
   TimeNs observed_until = 0;    // end of the last sample that is evidence
-  TimeNs longest_gap_ns = 0;    // without evidence after `from`, when slots were missed
+  // Two requests after `from` between which slots were left out.
+  struct Gap {
+    const Sample* before = nullptr;
+    const Sample* after = nullptr;
+    TimeNs length_ns() const { return after->ended - before->started; }
+  };
+  std::vector<Gap> gaps;
 };
 
 // Samples of one source in any order. `from`: earliest time of the fault's effect; samples that

@@ -30,8 +30,11 @@ CheckResult judge(const CheckContext& context) {
     return fail_because(labelled(last.title(), why), {{last.from, last.title(), why}});
   if (const Text& ended = context.facts.series.ended_because; !ended.empty())
     return unknown_because({Msg::recovers_cut_short, {inner(ended)}});
-  if (const RtoMeasurement& rto = context.outages.longest(); !rto.upper_ms)
-    return unknown_because(rto.problem.empty() ? Text(Msg::recovers_unseen) : rto.problem);
+  const RtoMeasurement* open = &context.outages.longest();
+  for (const RtoMeasurement& one : context.outages.all)
+    if (one.is_judged && !one.upper_ms) open = &one;
+  if (!open->upper_ms)
+    return unknown_because(open->problem.empty() ? Text(Msg::recovers_unseen) : open->problem);
   return pass_because({Msg::recovers_held, {CountValue{steps.size()}}});
 }
 

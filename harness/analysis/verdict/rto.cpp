@@ -102,14 +102,30 @@ RtoMeasurement measure(const Sighting& sighting) {
 }
 
 // Slots that a probe left out during an outage say nothing about the time before it.
-TimeNs longest_gap_before_outages(const ProbeCourse& lead, const std::vector<Sighting>& sightings,
-                                  const Scenario& scenario, const RunFacts& facts) {
-  if (sightings.empty()) return lead.found.longest_gap_ns;
-  std::vector<const Sample*> before = lead.samples;
-  std::erase_if(before, [&](const Sample* sample) {
-    return sample->scheduled > sightings.front().outage.first_bad_at;
-  });
-  return find_outages(before, *lead.source, facts.effect_at(), scenario).longest_gap_ns;
+TimeNs longest_gap_before_outages(const ProbeCourse& lead, const std::vector<Sighting>& sightings) {
+  const TimeNs until = sightings.empty() ? kForever : sightings.front().outage.first_bad_at;
+  TimeNs longest = 0;
+  for (const ProbeOutages::Gap& gap : lead.found.gaps)
+    if (gap.after->scheduled <= until) longest = std::max(longest, gap.length_ns());
+  return longest;
+}
+
+// A gap in or beside an outage is part of that outage's bounds.
+TimeNs longest_gap_while_served(const ProbeCourse& lead, const std::vector<Sighting>& sightings,
+                                const RunFacts& facts) {
+  TimeNs longest = 0;
+  for (const ProbeOutages::Gap& gap : lead.found.gaps) {
+    const TimeNs from = gap.before->started;
+    const auto covers = [&](const Sighting& one) {
+      return one.outage.first_bad_at <= gap.after->ended &&
+             from < one.outage.ended_by.value_or(kForever) &&
+             (one.course != &lead || gap.before != one.outage.first_good);
+    };
+    if (from < recovery_until(facts) && !facts.is_between_steps(from) &&
+        std::ranges::none_of(sightings, covers))
+      longest = std::max(longest, std::min(gap.after->ended, recovery_until(facts)) - from);
+  }
+  return longest;
 }
 
 RtoMeasurement measure_none(const ProbeCourse& lead, const std::vector<Sighting>& sightings,
@@ -126,7 +142,7 @@ RtoMeasurement measure_none(const ProbeCourse& lead, const std::vector<Sighting>
     none.problem = {Msg::rto_samples_end, {lead.source->name}};
     return none;
   }
-  none.upper_ms = to_ms(longest_gap_before_outages(lead, sightings, scenario, facts));
+  none.upper_ms = to_ms(longest_gap_before_outages(lead, sightings));
   none.recovered_by = RecoveredBy::itself;
   return none;
 }
@@ -204,6 +220,7 @@ RunOutages measure_outages(const History& history, const Scenario& scenario,
   }
   const std::vector<Sighting> sightings = join_sightings(courses, scenario.stable.count());
   outages.none = measure_none(courses.front(), sightings, scenario, facts);
+  outages.unseen_ms = to_ms(longest_gap_while_served(courses.front(), sightings, facts));
   OutageCourses course_of(history, scenario, facts);
   for (const Sighting& sighting : sightings) {
     RtoMeasurement& one = outages.all.emplace_back(measure(sighting));

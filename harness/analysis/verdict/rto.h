@@ -21,6 +21,7 @@ struct RtoMeasurement : OutageFigures {
 struct RunOutages {
   std::vector<RtoMeasurement> all;  // in order of time
   RtoMeasurement none;              // what the three below return if no outage is theirs
+  double unseen_ms = 0;             // the longest outage that could hide in a gap beside these
 
   // The longest of those that followed a fault.
   const RtoMeasurement& own() const;

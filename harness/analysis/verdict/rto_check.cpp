@@ -91,29 +91,20 @@ Text recovered_words(const RtoMeasurement& rto, const CheckContext& context) {
                           : Text(Msg::rto_no_limit, {inner(lasted), rto.probe->name});
 }
 
-// The longest, unless another one did worse against its limit.
-const RtoMeasurement& deciding_outage(const RunOutages& outages) {
-  const RtoMeasurement* deciding = &outages.longest();
-  for (const RtoMeasurement& one : outages.all)
-    if (deciding->upper_ms && verdict_on(one) > verdict_on(*deciding)) deciding = &one;
-  return *deciding;
-}
-
 CheckResult judge_not_recovered(const RtoMeasurement& rto, const CheckContext& context) {
-  const RunFacts& facts = context.facts;
-  const Scenario& scenario = context.scenario;
-  const bool over =
-      scenario.expect.rto_max && *rto.lower_ms > to_ms(scenario.expect.rto_max->count());
-  // Bad to the very end although the fault is gone: it does not come back.
-  const bool stays_down =
-      !rto.answers_at_end && !is_cut(context.history) && facts.undone_at() &&
-      rto.outage->ended_after >= *facts.undone_at() &&
-      rto.outage->ended_after >= rto.observed_until - 2 * scenario.stable.count();
+  const Expectations& expect = context.scenario.expect;
+  if (rto.back_in_time == Verdict::fail && rto.within_limit != Verdict::fail)
+    return fail_because({Msg::rto_still_after_undo,
+                         {inner(outage_name(rto.number, context.outages.all.size())),
+                          DurationValue{*rto.lower_ms - *rto.until_undo_ms}, rto.probe->name,
+                          duration_value(*expect.back_after_max)}});
   Text message(rto.answers_at_end ? Msg::rto_not_stable : Msg::rto_not_back,
                {rto.probe->name, DurationValue{*rto.lower_ms}});
-  if (scenario.expect.rto_max)
-    message = {Msg::check_allowed_is, {inner(message), duration_value(*scenario.expect.rto_max)}};
-  return over || stays_down ? fail_because(message) : unknown_because(message);
+  if (expect.rto_max)
+    message = {Msg::check_allowed_is, {inner(message), duration_value(*expect.rto_max)}};
+  return rto.within_limit == Verdict::fail || context.stays_down(*rto.outage, rto.observed_until)
+             ? fail_because(message)
+             : unknown_because(message);
 }
 
 CheckResult judge_outage(const RtoMeasurement& rto, const CheckContext& context) {
@@ -124,10 +115,31 @@ CheckResult judge_outage(const RtoMeasurement& rto, const CheckContext& context)
   return {{}, verdict_on(rto), recovered_words(rto, context)};
 }
 
+// Outages within their limits say nothing about the time that nobody saw.
+void distrust_unseen_time(const CheckContext& context, CheckResult& result) {
+  const RunOutages& outages = context.outages;
+  if (outages.none.problem.id == Msg::rto_samples_end)
+    result.worsen(Verdict::unknown, outages.none.problem);
+  const std::optional<Nanos>& limit = context.scenario.expect.rto_max;
+  if (limit && !outages.all.empty() && !is_rehearsal(context.scenario) &&
+      outages.unseen_ms > to_ms(limit->count()))
+    result.worsen(Verdict::unknown, {Msg::rto_room_for_another,
+                                     {inner(result.message), DurationValue{outages.unseen_ms}}});
+}
+
+// The longest outage decides, unless another one did worse.
 CheckResult judge(const CheckContext& context) {
-  const RtoMeasurement& rto = deciding_outage(context.outages);
-  CheckResult result = judge_outage(rto, context);
-  if (rto.outage) result.evidence = evidence_of(rto, context.history);
+  const RtoMeasurement* deciding = &context.outages.longest();
+  CheckResult result = judge_outage(*deciding, context);
+  for (const RtoMeasurement& one : context.outages.all) {
+    if (!one.is_judged) continue;
+    if (CheckResult other = judge_outage(one, context); other.verdict > result.verdict) {
+      result = std::move(other);
+      deciding = &one;
+    }
+  }
+  if (deciding->outage) result.evidence = evidence_of(*deciding, context.history);
+  distrust_unseen_time(context, result);
   // Asking more often would not have helped then.
   if (result.message.id == Msg::rto_inside &&
       was_blind(context.history, *context.facts.effect_at(), kForever))

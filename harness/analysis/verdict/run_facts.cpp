@@ -27,6 +27,13 @@ bool RunFacts::all_confirmed() const {
   return any && !was_taken_over;
 }
 
+bool RunFacts::is_confirmed_so_far() const {
+  if (was_taken_over || faults.empty() || !faults.front().held()) return false;
+  return std::ranges::none_of(faults, [this](const FaultFacts& fault) {
+    return fault.not_confirmed || (!fault.held() && fault.step == faults.front().step);
+  });
+}
+
 std::optional<TimeNs> RunFacts::undo_begin_at() const {
   std::optional<TimeNs> earliest;
   for (const FaultFacts& fault : faults)

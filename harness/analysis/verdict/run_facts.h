@@ -194,6 +194,9 @@ struct RunFacts {
   std::optional<TimeNs> effect_at() const;
   // At least one fault, and each was seen to take effect and not found to have ended early.
   bool all_confirmed() const;
+  // The same for the first step, and no later one is known to have missed: what the run showed
+  // stands, although it ended before it had confirmed them.
+  bool is_confirmed_so_far() const;
   // When the first undo began.
   std::optional<TimeNs> undo_begin_at() const;
   std::optional<TimeNs> undone_at() const;  // all of them; nullopt: not all

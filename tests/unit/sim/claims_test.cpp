@@ -14,6 +14,7 @@
 #include "tests/claims/claim.h"
 #include "tests/claims/generate.h"
 #include "tests/claims/screen.h"
+#include "tests/claims/verdicts.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall::claims {
@@ -24,7 +25,7 @@ using ::testing::IsEmpty;
 
 TEST(Claims, HoldForGeneratedHistories) {
   const char* const wanted = std::getenv("ERNSTFALL_HISTORIES");
-  const Argv range = split(wanted != nullptr ? wanted : "1-150", '-');
+  const Argv range = split(wanted != nullptr ? wanted : "1-300", '-');
   std::set<std::string> sentences;
   std::set<std::size_t> outages;
   int failures = 0;
@@ -33,6 +34,8 @@ TEST(Claims, HoldForGeneratedHistories) {
     const RunReport report =
         assemble({run.history, run.cluster, run.scenario, seed, false, {}, {}});
     ScreenReview review = review_first_screen(report, run.history, run.scenario);
+    for (std::string& problem : review_verdicts(report, run.history, run.scenario))
+      review.problems.push_back(std::move(problem));
     EXPECT_THAT(review.problems, IsEmpty())
         << render(report, {.one_screen = true}) << "to repeat it: ERNSTFALL_HISTORIES=" << seed;
     if (!review.problems.empty() && ++failures == (wanted != nullptr ? 25 : 1)) return;
@@ -46,7 +49,8 @@ TEST(Claims, HoldForGeneratedHistories) {
               ::testing::IsSupersetOf({"run_means_pass", "run_has_no_means", "run_relapsed",
                                        "run_uploads_slow", "card_until_repair", "followed_resync",
                                        "followed_failback", "followed_own_load",
-                                       "card_of_unreadable", "run_class_ha"}));
+                                       "card_of_unreadable", "run_class_ha", "check_record_ends",
+                                       "end_taken_over", "rto_room_for_another"}));
 }
 
 // The number of runs below `folder` that have a fault, and are no rehearsals.

@@ -48,6 +48,12 @@ TEST_F(OnVolume, AStartWhoseEndNobodySawIsUnknown) {
   EXPECT_EQ(judge().verdict, Verdict::unknown);
 }
 
+TEST_F(OnVolume, AStartAtTheEndOfAKilledRunIsUnknown) {
+  look(10, "70");
+  out_.history.truncated = true;
+  EXPECT_EQ(judge().verdict, Verdict::unknown);
+}
+
 TEST_F(OnVolume, ANeighboursPodDoesNotCount) {
   out_.event(out_.source("k8s.pods"), 1, kinds::kKubernetesPod, R"({"uid":"uid","service":false})");
   look(10, "70");
