@@ -116,7 +116,8 @@ Status ask_until_good(HttpEngine& http, const Question& question, const RetryLim
   if (answers.refused())
     text += fmt::format(
         "; check the credentials: {} (OpenCloud takes an app token, which expires, and no "
-        "password; a service that has just started refuses good ones, too)",
+        "password; a service that has just started, or whose volume is full, refuses good ones, "
+        "too)",
         source_of_credentials(question.service));
   return fail_at(answers.refused() ? Errc::auth : Errc::unreachable, url, "{}", text);
 }

@@ -18,4 +18,8 @@ int service_rank(const Source& source) {
   return type == nullptr ? 0 : type->service_rank;
 }
 
+bool stores_files(const Source& source) {
+  return source.kind == kWebdavWrite.name || source.kind == kTusUpload.name;
+}
+
 }  // namespace ernstfall

@@ -55,6 +55,7 @@ std::int32_t code_of(const HttpResponse& response);
 std::string status_words(int status, std::string_view expected = "a success");
 
 constexpr int kUnauthorized = 401;
+constexpr int kStillProcessing = 425;
 constexpr int kTooManyRequests = 429;
 // By a rate limit or a ban, which says nothing about what users get.
 bool is_turned_away(const HttpResponse& response);

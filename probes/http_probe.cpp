@@ -153,16 +153,17 @@ std::unique_ptr<Probe> make_http_probe(const ProbeContext& context, SourceId sou
 HttpRequest folder_request(HttpRequest like, std::string url) {
   like.method = "MKCOL";
   like.url = std::move(url);
+  like.headers.clear();
   like.body.clear();
   return like;
 }
 
 SlotRequests mending_folder(const std::string& folder_url, const SlotRequests& upload) {
-  constexpr int kNoFolder = 409;
-  const auto mending = [folder_url, upload, answers = 0,
+  const int no_folder = upload.first.method == "POST" ? 412 : 409;  // as OpenCloud answers
+  const auto mending = [folder_url, upload, no_folder, answers = 0,
                         makes_folder = false](const HttpResponse& response) mutable -> NextStep {
     if (std::exchange(makes_folder, false)) return upload.first;
-    if (++answers > 1 || response.status != kNoFolder) return upload.next(response);
+    if (++answers > 1 || response.status != no_folder) return upload.next(response);
     makes_folder = true;
     return folder_request(upload.first, folder_url);
   };

@@ -97,6 +97,7 @@ std::span<const ProbeType* const> all_probes();
 const ProbeType* find_probe(std::string_view name);
 // The rank of the probe that a source belongs to; 0 also for other sources.
 int service_rank(const Source& source);
+bool stores_files(const Source& source);  // as its measure of the service
 
 // A question to a node that this machine tried to send, and could not. A slot that was skipped took no time.
 inline bool could_not_be_sent(const Sample& sample) {

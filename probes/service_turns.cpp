@@ -102,7 +102,9 @@ std::shared_ptr<ServiceTurns> ServiceTurns::among(const std::vector<ProbeSpec>& 
 
 ServiceTurn ServiceTurns::join_probe(const ProbeSpec& spec) {
   if (spec.id == page_id_) return join(Role::page, period_of(spec.rate_hz));
-  if (spec.probe == kHttpDirect.name || service_turns::is_plain_page(spec)) return {};
+  if (spec.probe == kHttpDirect.name || spec.probe == kLoginProvider.name ||
+      service_turns::is_plain_page(spec))
+    return {};
   if (!is_lead(spec.id)) return join(Role::probe, period_of(spec.rate_hz));
   ServiceTurn turn = join(Role::lead, period_of(spec.rate_hz));
   const std::lock_guard lock(mutex_);

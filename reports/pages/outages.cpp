@@ -19,14 +19,33 @@ Text what_failed(const OutageResult& outage) {
            : outage.affected == Affected::downloads ? downloads
                                                     : users;
   };
+  if (outage.is_only_unreadable()) return Msg::run_uploads_unreadable;
+  if (outage.affected == Affected::logins && outage.kind != OutageKind::slow)
+    return Msg::run_logins_failed;
   if (outage.kind == OutageKind::slow)
     return of(Msg::run_slow, Msg::run_uploads_slow, Msg::run_downloads_slow);
   return of(outage.kind == OutageKind::down ? Msg::run_cut_off : Msg::run_some_failed,
             Msg::run_uploads_failed, Msg::run_downloads_failed);
 }
 
+Text what_real_clients_do(const OutageResult& outage) {
+  switch (outage.real_clients) {
+    case RealClients::wait:
+      return {Msg::clients_wait, {duration_value(kClientsWait)}};
+    case RealClients::may_give_up:
+      return {Msg::clients_may_give_up, {duration_value(kClientsWait)}};
+    case RealClients::get_error:
+      return Msg::clients_get_error;
+    case RealClients::unknown:
+      break;
+  }
+  return {};
+}
+
 // Empty for a service that was down.
 Text share_that_failed(const OutageResult& outage) {
+  if (outage.unreadable > 0)
+    return outage.is_only_unreadable() ? Msg::card_unreadable : Msg::card_partly_unreadable;
   if (outage.kind == OutageKind::down) return {};
   const auto of = [&outage](Msg uploads, Msg downloads, Msg requests) {
     return outage.probe == kWebdavWrite.name  ? uploads
@@ -38,11 +57,14 @@ Text share_that_failed(const OutageResult& outage) {
                        : Text(of(Msg::share_uploads, Msg::share_downloads, Msg::share_requests),
                               {CountValue{outage.failed}, CountValue{outage.sent}});
   if (outage.kind == OutageKind::intermittent) return {Msg::share_failed, {inner(share)}};
-  return {Msg::share_timed_out, {inner(share), DurationValue{outage.timeout_ms}}};
+  return clauses({Msg::share_timed_out, {inner(share), DurationValue{outage.timeout_ms}}},
+                 what_real_clients_do(outage));
 }
 
 Text what_worked(const OutageResult& outage) {
-  if (outage.affected == Affected::users) return {};
+  if (outage.affected == Affected::users || outage.affected == Affected::logins ||
+      outage.is_only_unreadable())
+    return {};
   const Text worked =
       outage.affected == Affected::uploads ? Msg::card_downloads_worked : Msg::card_uploads_worked;
   if (outage.recovered_by != RecoveredBy::repair) return worked;

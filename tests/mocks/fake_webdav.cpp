@@ -94,6 +94,16 @@ std::string basic_authorization(const std::string& user, const std::string& pass
   return "Basic " + encoded;
 }
 
+std::string tus_file_name(const HttpServer::Received& request) {
+  const auto words = split(request.header("upload-metadata"), ' ');
+  if (words.size() != 2 || words[0] != "filename") return {};
+  std::string name(words[1].size(), '\0');
+  EVP_DecodeBlock(reinterpret_cast<unsigned char*>(name.data()),
+                  reinterpret_cast<const unsigned char*>(words[1].data()),
+                  static_cast<int>(words[1].size()));
+  return name.substr(0, name.find('\0'));
+}
+
 FakeWebdav::FakeWebdav() {
   if (Simulator::current == nullptr)
     server_.emplace([this](const Received& request) { return answer(request); });
@@ -111,7 +121,11 @@ FakeWebdav::Answer FakeWebdav::answer(const Received& request) {
   if (request.method == "PATCH") return take_piece(request);
   if (request.target == "/status.php")
     return plain(200, std::string(kStatus), {"Content-Type: application/json"});
-  if (request.target == "/.well-known/openid-configuration") return plain(200, "{}");
+  if (const auto page = about_logins(request.target)) return *page;
+  if (request.method == "OPTIONS" && offers_tus_)
+    return plain(204, "",
+                 {"Tus-Resumable: 1.0.0",
+                  "Tus-Extension: creation,creation-with-upload,checksum,expiration"});
   {
     const std::lock_guard lock(mutex_);
     if (booting_ || request.header("authorization") != basic_authorization(kUser, kPassword))
@@ -128,6 +142,18 @@ FakeWebdav::Answer FakeWebdav::answer(const Received& request) {
   }
   const auto path = user_path(request.target);
   return path ? webdav(request, *path) : plain(404);
+}
+
+std::optional<FakeWebdav::Answer> FakeWebdav::about_logins(const std::string& target) const {
+  const std::lock_guard lock(mutex_);
+  if (target == "/.well-known/openid-configuration") return plain(200, "{}");
+  if (target != "/config.json" && !target.starts_with("/.well-known/webfinger?resource="))
+    return std::nullopt;
+  if (issuer_.empty()) return plain(404);
+  if (target == "/config.json")
+    return plain(200, R"({"openIdConnect":{"authority":")" + issuer_ + "\"}}");
+  return plain(200, R"({"links":[{"rel":"http://openid.net/specs/connect/1.0/issuer","href":")" +
+                        issuer_ + "\"}]}");
 }
 
 // In turn: a mutex alone may let one request wait until it times out, while others pass it.
@@ -148,7 +174,7 @@ FakeWebdav::Answer FakeWebdav::webdav(const Received& request, const std::string
   if (request.method == "GET") return get(path);
   if (request.method == "DELETE") return remove(path);
   if (request.method == "MKCOL") return make_folder(path);
-  if (request.method == "POST") return begin_upload(request, path);
+  if (request.method == "POST" && offers_tus_) return begin_upload(request, path, lock);
   if (request.method == "MOVE") return move(request, path);
   if (request.method == "PROPFIND") return list(path);
   return plain(405);
@@ -168,12 +194,17 @@ FakeWebdav::Answer FakeWebdav::put(const Received& request, const std::string& p
     return plain(409);
   const std::string checksum = request.header("oc-checksum");
   if (!checksum.empty() && checksum != "SHA1:" + sha1_hex(request.body)) return plain(400);
+  return store(path, request.body);
+}
+
+FakeWebdav::Answer FakeWebdav::store(const std::string& path, const std::string& content) {
   ++puts_;
   const SteadyTime now = steady_now();
-  File file{request.body, fmt::format("\"{:032x}\"", ++changes_), now, {}};
+  File file{content, fmt::format("\"{:032x}\"", ++changes_), now, {}};
   Acknowledged entry{path, now, is_every(drop_every_, puts_), is_every(corrupt_every_, puts_)};
   if (entry.corrupted && !file.content.empty()) file.content[file.content.size() / 2] ^= 0x10;
-  Answer answer = described(known == files_.end() ? 201 : 204, file);
+  Answer answer = described(files_.contains(path) ? 204 : 201, file);
+  if (!processes_) unprocessed_.insert(path);
   if (!entry.dropped) files_[path] = std::move(file);
   acknowledged_.push_back(std::move(entry));
   return answer;
@@ -182,6 +213,7 @@ FakeWebdav::Answer FakeWebdav::put(const Received& request, const std::string& p
 FakeWebdav::Answer FakeWebdav::get(const std::string& path) {
   const auto known = files_.find(path);
   if (known == files_.end()) return plain(404);
+  if (unprocessed_.contains(path)) return plain(425);
   for (auto& [part, left] : processing_) {
     if (left == 0 || path.find(part) == std::string::npos) continue;
     if (left > 0) --left;
@@ -202,17 +234,26 @@ FakeWebdav::Answer FakeWebdav::lost_file(Loss loss) {
   return answer;
 }
 
-FakeWebdav::Answer FakeWebdav::begin_upload(const Received& request, const std::string& path) {
-  const std::string metadata = request.header("upload-metadata");
-  const auto name = split(metadata, ' ');
-  if (request.header("tus-resumable") != "1.0.0" || name.size() != 2 || name[0] != "filename")
-    return plain(412);
-  if (folders_.count(path) == 0) return plain(409);
+FakeWebdav::Answer FakeWebdav::begin_upload(const Received& request, const std::string& path,
+                                            std::unique_lock<Mutex>& lock) {
+  const std::string name = tus_file_name(request);
+  if (request.header("tus-resumable") != "1.0.0" || name.empty()) return plain(412);
+  changed_.wait(lock, [this] { return !frozen_ || away_; });
+  if (frozen_) return plain(500);
   if (full_) return plain(507);
-  const std::string place = fmt::format("/data/{}", uploads_.size());
-  uploads_[place] = {path + "/" + name[1], std::stoul(request.header("upload-length")), {}};
+  if (read_only_) return plain(500);
+  if (folders_.count(path) == 0) return plain(412);
+  const std::string place = fmt::format("/data/{}", ++places_);
+  Upload upload{path + "/" + name, std::stoul(request.header("upload-length")), request.body};
   // By the name that it knows itself by, whatever name it was reached by.
-  return plain(201, "", {"Location: https://cloud.example.org" + place});
+  Answer answer = plain(201, "", {"Location: https://cloud.example.org" + place});
+  if (!request.body.empty())
+    answer.headers.push_back(fmt::format("Upload-Offset: {}", request.body.size()));
+  if (upload.content.size() == upload.size)
+    store(upload.path, upload.content);
+  else
+    uploads_[place] = std::move(upload);
+  return answer;
 }
 
 FakeWebdav::Answer FakeWebdav::take_piece(const Received& request) {
@@ -226,6 +267,7 @@ FakeWebdav::Answer FakeWebdav::take_piece(const Received& request) {
   Answer answer = plain(204, "", {fmt::format("Upload-Offset: {}", content.size())});
   if (content.size() == size) {
     files_[path] = {content, "", steady_now(), {}};
+    if (!processes_) unprocessed_.insert(path);
     uploads_.erase(upload);
   }
   return answer;
@@ -286,6 +328,8 @@ FakeWebdav::Answer FakeWebdav::move(const Received& request, const std::string& 
     moved[(name + "/").starts_with(path + "/") ? *to + name.substr(path.size()) : name] =
         std::move(file);
   files_ = std::move(moved);
+  for (const std::string& name : std::set(unprocessed_))
+    if (name.starts_with(path + "/")) unprocessed_.insert(*to + name.substr(path.size()));
   const int status = is_new ? 201 : 204;
   return files_.contains(*to) ? described(status, files_.at(*to)) : plain(status);
 }
@@ -295,7 +339,10 @@ FakeWebdav::Answer FakeWebdav::list(const std::string& path) const {
   std::string body = "<d:multistatus xmlns:d=\"DAV:\">";
   const auto add = [&](const std::string& name) {
     if (name.rfind(path, 0) == 0)
-      body += fmt::format("<d:response><d:href>{}/{}</d:href></d:response>", kFilesRoot, name);
+      body += fmt::format(
+          "<d:response><d:href>{}/{}</d:href><d:propstat><d:status>HTTP/1.1 {}</d:status>"
+          "</d:propstat></d:response>",
+          kFilesRoot, name, unprocessed_.contains(name) ? "425 TOO EARLY" : "200 OK");
   };
   for (const std::string& name : folders_) add(name);
   for (const auto& [name, file] : files_) add(name);
@@ -337,6 +384,15 @@ std::vector<std::string> FakeWebdav::trash() const {
   std::vector<std::string> names;
   for (const auto& [key, name] : trash_) names.push_back(name);
   return names;
+}
+void FakeWebdav::set_processes_uploads(bool on) {
+  const std::lock_guard lock(mutex_);
+  processes_ = on;
+  if (on) unprocessed_.clear();
+}
+void FakeWebdav::set_issuer(const std::string& url) {
+  const std::lock_guard lock(mutex_);
+  issuer_ = url;
 }
 void FakeWebdav::set_booting(bool on) {
   set(booting_, on);

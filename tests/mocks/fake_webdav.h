@@ -2,6 +2,7 @@
 // were recorded from a real one, the states in which it was seen, and defects to plant.
 #pragma once
 
+#include <atomic>
 #include <map>
 #include <optional>
 #include <set>
@@ -14,6 +15,9 @@
 namespace ernstfall::mocks {
 
 std::string basic_authorization(const std::string& user, const std::string& password);
+
+// Of a request that begins an upload by TUS; otherwise empty.
+std::string tus_file_name(const HttpServer::Received& request);
 
 class FakeWebdav {
  public:
@@ -55,6 +59,10 @@ class FakeWebdav {
   void set_frozen(bool on);
   // GETs of names that contain `part` give 425, `count` times; -1: for ever.
   void set_processing(const std::string& part, int count);
+  // Off: new files are acknowledged and stay at 425, as without the service `postprocessing`.
+  void set_processes_uploads(bool on);
+  void set_offers_tus(bool on) { offers_tus_ = on; }  // off: as other WebDAV servers
+  void set_issuer(const std::string& url);            // the login provider that it names
   // Connections end, new ones are refused; frozen writes are gone.
   void go_away();
   void come_back();
@@ -93,7 +101,10 @@ class FakeWebdav {
   Answer put(const Received& request, const std::string& path, std::unique_lock<Mutex>& lock);
   Answer get(const std::string& path);
   static Answer lost_file(Loss loss);
-  Answer begin_upload(const Received& request, const std::string& path);
+  Answer begin_upload(const Received& request, const std::string& path,
+                      std::unique_lock<Mutex>& lock);
+  Answer store(const std::string& path, const std::string& content);
+  std::optional<Answer> about_logins(const std::string& target) const;
   Answer take_piece(const Received& request);
   Answer remove(const std::string& path);
   Answer answer_about_trash(const Received& request, const std::string& key);
@@ -111,6 +122,11 @@ class FakeWebdav {
   bool read_only_ = false;
   bool frozen_ = false;
   bool away_ = false;
+  bool processes_ = true;
+  std::atomic<bool> offers_tus_ = true;
+  std::string issuer_;
+  std::set<std::string> unprocessed_;
+  std::uint64_t places_ = 0;
   int gateway_ = 0;
   Nanos per_request_{};
   std::uint64_t turns_ = 0;  // of requests that need the one worker

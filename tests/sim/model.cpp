@@ -317,7 +317,8 @@ bool Model::work_on(Machine& machine, const Write& request) {
 }
 
 std::optional<mocks::HttpServer::Answer> Model::serve(const Write& request, SteadyTime given_up) {
-  const bool writes = request.method != "GET" && request.method != "PROPFIND";
+  const bool writes =
+      request.method != "GET" && request.method != "PROPFIND" && request.method != "OPTIONS";
   while (!passes(load, nullptr, "443") || (traits.ingress_waits && server() == nullptr)) {
     pass(kTick);
     if (steady_now() > given_up) return std::nullopt;
@@ -331,7 +332,7 @@ std::optional<mocks::HttpServer::Answer> Model::serve(const Write& request, Stea
     if (traits.dead_node_swallows) return std::nullopt;
     return mocks::HttpServer::Answer{503};
   }
-  if (request.method == "PUT" && is_full(*machine)) return mocks::HttpServer::Answer{507};
+  if (!request.body.empty() && writes && is_full(*machine)) return mocks::HttpServer::Answer{507};
   auto answer = machine->files->answer(request);
   if (writes && answer.status < 300) {
     machine->page_cache.emplace_back(steady_now(), std::make_shared<Write>(request));

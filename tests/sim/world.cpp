@@ -262,8 +262,9 @@ Result<std::unique_ptr<HttpEngine>> SimWorld::http(const RunClock& clock) const 
       },
       [this](const HttpRequest& request, const HttpResponse& response) {
         // Only the audit's own upload and those of a ramp keep their connection.
-        if (request.method == "PUT" && response.status == 201 && request.fresh_connection)
-          acknowledged.push_back(request.url.substr(request.url.find("/remote.php")));
+        if (!request.body.empty() && response.status == 201 && request.fresh_connection)
+          acknowledged.push_back(request.url.substr(request.url.find("/remote.php")) +
+                                 mocks::tus_file_name({"", "", request.headers, ""}));
       });
 }
 

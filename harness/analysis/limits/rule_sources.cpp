@@ -1,7 +1,7 @@
 // rule_sources: every request is a GET, and none goes to a server that the cluster file does not name.
 #include "harness/analysis/limits/rule_sources.h"
 
-#include "harness/analysis/limits/grafana_rules.h"
+#include "harness/analysis/limits/grafana_apis.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/http/url.h"
 
@@ -103,16 +103,15 @@ class RuleFetcher {
   }
 
   Status add_grafana() {
-    ERNSTFALL_TRY(const nlohmann::json folders, api_.grafana("/api/ruler/grafana/api/v1/rules"));
+    ERNSTFALL_TRY(const nlohmann::json folders, grafana_rule_folders(api_));
     GrafanaRules found = translate_grafana_rules(folders, read_source_types());
-    const nlohmann::json contact_points =
-        api_.grafana("/api/v1/provisioning/contact-points").value_or(nlohmann::json());
+    const nlohmann::json contact_points = grafana_contact_points(api_).value_or(nlohmann::json());
     const std::size_t first = rules_.seen.size();
     add(std::move(found.translated), delivery_by(contact_points, leads_somewhere),
         Msg::lim_no_contact_point, Msg::lim_contact_point_unknown);
     if (delivery_by(contact_points, leads_somewhere) == Delivery::somebody)
       follow_routing(std::span(rules_.seen).subspan(first), contact_points,
-                     api_.grafana("/api/v1/provisioning/policies").value_or(Json()));
+                     grafana_policy(api_).value_or(Json()));
     rules_.untranslated = std::move(found.untranslated);
     if (!rules_.untranslated.empty())
       rules_.notes.push_back(

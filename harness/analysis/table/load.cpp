@@ -7,6 +7,7 @@
 
 #include "harness/analysis/table/folders.h"
 #include "harness/analysis/verdict/observer.h"
+#include "harness/analysis/verdict/unreadable_uploads.h"
 #include "harness/execution/inject/journal.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/lang/messages.h"
@@ -70,6 +71,7 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
   history.unfinished = !journal.ended;
   history.truncated = history.truncated || history.unfinished;
   discount_blind_samples(history);
+  discount_unreadable_uploads(history);
   const auto seed = meta.find("seed");
   // The nodes' settings before the fault; without them, predictions use defaults and say so.
   const auto environment = read_environment(run_folder);

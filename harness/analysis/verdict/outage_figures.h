@@ -17,10 +17,16 @@ constexpr auto enum_names(OutageKind) {
 }
 
 // `uploads` and `downloads`: requests of the other kind were seen to succeed, and none failed.
-enum class Affected : std::uint8_t { users, uploads, downloads };
+// `logins`: only the login provider failed.
+enum class Affected : std::uint8_t { users, uploads, downloads, logins };
 constexpr auto enum_names(Affected) {
-  return std::array{"users", "uploads", "downloads"};
+  return std::array{"users", "uploads", "downloads", "logins"};
 }
+
+// The least that OpenCloud's and Nextcloud's clients wait for an answer: their apps on phones.
+inline constexpr Nanos kClientsWait = std::chrono::seconds(60);
+// What would have become of a real client's request in a slow stretch.
+enum class RealClients : std::uint8_t { unknown, wait, may_give_up, get_error };
 
 // What happened last before the outage began. `own_load`: Ernstfall was inspecting the nodes,
 // reading files back, or loading the service without a fault.
@@ -48,7 +54,9 @@ struct OutageFigures {
   Affected affected = Affected::users;
   std::size_t sent = 0;  // requests, from the first that failed to the last
   std::size_t failed = 0;
+  std::size_t unreadable = 0;  // of those: uploads that were acknowledged, and could not be read
   double timeout_ms = 0;
+  RealClients real_clients = RealClients::unknown;
 
   OutageOrigin followed = OutageOrigin::fault;
   TimeNs followed_at = 0;
@@ -68,6 +76,9 @@ struct OutageFigures {
   std::optional<Verdict> within_limit;  // expect.rto_max
   std::optional<Verdict> back_in_time;  // expect.back_after_max
 
+  bool is_only_unreadable() const {
+    return unreadable > 0 && unreadable == failed && affected == Affected::uploads;
+  }
   OutageValue outage() const { return {lower_ms, upper_ms, outage_observed, ended_by_test_ms}; }
   // From the first failure to the recovery, whoever ended it.
   OutageValue whole_length() const { return {lower_ms, upper_ms, outage_observed}; }

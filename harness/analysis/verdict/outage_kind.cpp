@@ -1,6 +1,7 @@
 // outage_kind: counts the requests between an outage's first failure and its last.
 #include "harness/analysis/verdict/outage_course.h"
 #include "harness/analysis/verdict/samples.h"
+#include "harness/analysis/verdict/unreadable_uploads.h"
 #include "probes/probe.h"
 
 namespace ernstfall {
@@ -18,6 +19,7 @@ struct Tally {
   std::size_t sent = 0;
   std::size_t failed = 0;
   std::size_t timed_out = 0;
+  std::size_t unreadable = 0;
   TimeNs longest_failing_ns = 0;  // without a success in between
 };
 
@@ -34,6 +36,7 @@ Tally tally_of(const Outage& outage, const ProbeCourse& course) {
     }
     ++tally.failed;
     if (ran_into_timeout(*sample, *course.source)) ++tally.timed_out;
+    if (is_unreadable_upload(*sample)) ++tally.unreadable;
     failing_since = failing_since.value_or(sample->started);
     tally.longest_failing_ns = std::max(tally.longest_failing_ns, sample->ended - *failing_since);
   }
@@ -67,8 +70,35 @@ bool is_seen_alone(const Outage& outage, const ProbeCourse& own,
          });
 }
 
-bool stores_files(const ProbeCourse& course) {
-  return course.source->kind == kWebdavWrite.name || course.source->kind == kTusUpload.name;
+// Our own requests were given up early, so only the time between two answers bounds a longer wait.
+RealClients real_clients_in(const Outage& outage, const ProbeCourse& course) {
+  if (outage.last_good == nullptr) return RealClients::unknown;
+  TimeNs answered_from = outage.last_good->started;
+  TimeNs longest_silence_ns = 0;
+  for (const Sample* sample : course.samples) {
+    if (!was_asked(sample->outcome) || sample->scheduled < outage.first_bad->scheduled) continue;
+    // The web client and the Android app do not try again after an error of the ingress.
+    if (!is_available(sample->outcome) && sample->code > 0) return RealClients::get_error;
+    if (!is_available(sample->outcome)) continue;
+    longest_silence_ns = std::max(longest_silence_ns, sample->ended - answered_from);
+    answered_from = sample->started;
+    if (sample->scheduled > outage.last_bad->scheduled)
+      return longest_silence_ns < kClientsWait.count() ? RealClients::wait
+                                                       : RealClients::may_give_up;
+  }
+  return RealClients::unknown;
+}
+
+bool uploads_files(const ProbeCourse& course) {
+  return stores_files(*course.source);
+}
+
+bool asks_provider(const ProbeCourse& course) {
+  return course.source->kind == kLoginProvider.name;
+}
+
+bool asks_service(const ProbeCourse& course) {
+  return !asks_provider(course);
 }
 
 bool reads_files(const ProbeCourse& course) {
@@ -105,6 +135,7 @@ void take_kind(OutageFigures& figures, const Outage& outage, const ProbeCourse& 
   const Tally tally = tally_of(outage, own);
   figures.sent = tally.sent;
   figures.failed = tally.failed;
+  figures.unreadable = tally.unreadable;
   figures.kind = page_was_down(outage, all) ? OutageKind::down : kind_of(tally, *own.source);
   if (figures.kind == OutageKind::down && tally.failed <= kFewFailures &&
       is_seen_alone(outage, own, all))
@@ -113,8 +144,16 @@ void take_kind(OutageFigures& figures, const Outage& outage, const ProbeCourse& 
   const TimeNs until = figures.recovered_by == RecoveredBy::repair
                            ? figures.ended_by_test_at.value_or(kForever)
                            : kForever;
-  if (only(stores_files, reads_files, outage, until, all)) figures.affected = Affected::uploads;
-  if (only(reads_files, stores_files, outage, until, all)) figures.affected = Affected::downloads;
+  if (only(uploads_files, reads_files, outage, until, all)) figures.affected = Affected::uploads;
+  if (only(reads_files, uploads_files, outage, until, all)) figures.affected = Affected::downloads;
+  if (only(asks_provider, asks_service, outage, until, all)) figures.affected = Affected::logins;
+  if (tally.unreadable > 0) {
+    figures.kind = OutageKind::down;
+    // The status page is enough here, because the service did answer the uploads.
+    if (tally.unreadable == tally.failed && only(uploads_files, asks_service, outage, until, all))
+      figures.affected = Affected::uploads;
+  }
+  if (figures.kind == OutageKind::slow) figures.real_clients = real_clients_in(outage, own);
 }
 
 }  // namespace ernstfall

@@ -5,6 +5,7 @@
 
 #include "harness/analysis/verdict/observer.h"
 #include "harness/analysis/verdict/outage_course.h"
+#include "harness/analysis/verdict/unreadable_uploads.h"
 #include "harness/foundation/lang/messages.h"
 #include "probes/probe.h"
 
@@ -211,6 +212,10 @@ RunOutages measure_outages(const History& history, const Scenario& scenario,
     course_of.take_next(one, sighting.outage);
     take_kind(one, sighting.outage, *sighting.course, courses);
     hold_to_limits(one, scenario.expect);
+  }
+  if (outages.all.empty() && !unreadable_stretches(history).empty()) {
+    outages.none.lower_ms = outages.none.upper_ms = std::nullopt;
+    outages.none.problem = Msg::rto_unreadable;
   }
   return outages;
 }

@@ -13,6 +13,7 @@
 #include "harness/foundation/drbd/options.h"
 #include "harness/input/kubernetes/api_lists.h"
 #include "probes/http_judgement.h"
+#include "probes/login_provider.h"
 
 namespace ernstfall {
 
@@ -66,6 +67,9 @@ struct ServiceFacts {
   Nanos login_took = {};
   bool passed_flush_proxy = false;      // by a header of the health page
   Meaning meaning = Meaning::answered;  // of the status page's answer
+  Result<LoginProvider> provider = fail(Errc::unsupported, "the service is no OpenCloud");
+  // Those of Ernstfall's folders in which no upload has ever become readable.
+  Result<Argv> stuck_folders = fail(Errc::unsupported, "the service is no OpenCloud");
 };
 
 struct ClusterFacts {

@@ -38,6 +38,10 @@ Result<ClusterFacts> read_survey(const std::vector<SshAccess>& nodes, double tim
 ServiceFacts read_service(const ServiceConfig& service, Nanos timeout, const World& world,
                           const std::stop_token& stop);
 
+// read_opencloud.cpp: adds the login provider and the stuck uploads, if the service is OpenCloud.
+void read_opencloud(ServiceFacts& facts, HttpEngine& http, Deadline deadline,
+                    const std::stop_token& stop);
+
 // read_path.cpp: the user's path alone.
 Result<UserPath> read_path(const NodeSet& nodes, const std::string& primary,
                            const std::stop_token& stop);

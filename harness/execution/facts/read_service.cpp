@@ -119,6 +119,7 @@ ServiceFacts read_service(const ServiceConfig& service, Nanos timeout, const Wor
     facts.version = json_text_at(
         said, {facts.product == kOpenCloudProduct ? "productversion" : "versionstring"});
   }
+  if (http) read_opencloud(facts, **http, Deadline::after(timeout), stop);
   const Result<HttpResponse> health_page = health.get().and_then(if_telling);
   facts.health = health_page.map(status_of);
   if (!health_page) return facts;

@@ -9,6 +9,7 @@
 #include "probes/schedule.h"
 #include "probes/service_folder.h"
 #include "probes/service_request.h"
+#include "probes/upload.h"
 
 namespace ernstfall {
 namespace {
@@ -32,11 +33,40 @@ Status check_spec(const LoadSpec& spec) {
   return {};
 }
 
+// One entry on its way. Its answers keep it alive, also when the ledger is gone.
+struct OpenWrite {
+  HttpEngine& http;
+  Upload upload;
+  TimeNs ends = 0;
+  std::function<void(LedgerStep, Outcome, const HttpResponse& last)> end;
+};
+
+LedgerStep step_of_upload(const Upload& upload, Outcome outcome, const HttpResponse& last) {
+  if (outcome == Outcome::ok) return LedgerStep::acknowledged;
+  if (!upload.has_sent_all()) return LedgerStep::refused;
+  const LedgerStep step = step_of_answer(last);
+  // Under TUS, a success without the full offset promises nothing.
+  return step == LedgerStep::acknowledged ? LedgerStep::indeterminate : step;
+}
+
+bool send_write(const std::shared_ptr<OpenWrite>& write, HttpRequest request) {
+  return write->http.submit(std::move(request), [write](const HttpResponse& response) {
+    NextStep step = write->upload(response);
+    if (const auto* const judgement = std::get_if<Judgement>(&step))
+      return write->end(step_of_upload(write->upload, judgement->outcome, response),
+                        judgement->outcome, response);
+    HttpRequest& next = std::get<HttpRequest>(step);
+    next.timeout = Nanos(std::max(write->ends - response.ended, kNsPerMs));
+    if (!send_write(write, std::move(next)))
+      write->end(LedgerStep::refused, Outcome::missed, response);
+  });
+}
+
 class WebdavLedger final : public Ledger {
  public:
   WebdavLedger(HistoryWriter& history, HttpEngine& http, const Cluster& cluster, std::string run_id,
                std::string writer, const LoadSpec& spec, SourceId source, HttpRequest request,
-               ServiceTurn turn)
+               UploadWay way, ServiceTurn turn)
       : history_(history),
         http_(http),
         service_(*cluster.service),
@@ -45,6 +75,7 @@ class WebdavLedger final : public Ledger {
         spec_(spec),
         source_(source),
         request_(std::move(request)),
+        way_(way),
         read_max_(*retry_limits(cluster, spec.timeout).request),
         patience_(cluster.scaled(LedgerAudit::kPatience)),
         book_(std::make_shared<LedgerBook>(
@@ -117,15 +148,17 @@ class WebdavLedger final : public Ledger {
     HttpRequest put = request_for("PUT", *seq);
     put.body = body_of(*seq);
     put.timeout = spec_.timeout;
-    const bool sent =
-        http_.submit(std::move(put), [book = book_, restraint = restraint_, turn = turn_, slot,
-                                      number = *seq](const HttpResponse& response) {
-          restraint->take(slot, response);
-          turn.end(slot, judge_stored(response).outcome, response);
-          book->end(number, step_of_answer(response), response.ended, code_of(response),
-                    elide(response.error, kMaxDetailBytes));
-        });
-    if (sent) return;
+    const auto end = [book = book_, restraint = restraint_, turn = turn_, slot, number = *seq,
+                      by_tus = way_ != UploadWay::put](LedgerStep step, Outcome outcome,
+                                                       const HttpResponse& last) {
+      restraint->take(slot, last);
+      turn.end(slot, outcome, last);
+      book->end(number, step, last.ended, code_of(last),
+                by_tus && last.completed() ? "TUS" : elide(last.error, kMaxDetailBytes));
+    };
+    const auto open = std::make_shared<OpenWrite>(
+        OpenWrite{http_, {put, way_}, history_.clock().now() + spec_.timeout.count(), end});
+    if (send_write(open, open->upload.first())) return;
     constexpr std::string_view kFull = "too many HTTP requests are in flight";
     book_->end(*seq, LedgerStep::refused, history_.clock().now(), 0, std::string(kFull));
     miss(slot, kFull);
@@ -139,6 +172,7 @@ class WebdavLedger final : public Ledger {
   const LoadSpec spec_;
   const SourceId source_;
   const HttpRequest request_;  // with credentials
+  const UploadWay way_;
   // Of the audit, which measures nothing: for one answer, and with a file that is refused.
   const Nanos read_max_;
   const Nanos patience_;
@@ -166,11 +200,13 @@ Result<std::unique_ptr<Ledger>> Ledger::start(HistoryWriter& history, HttpEngine
   ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "PUT", ""));
   ERNSTFALL_CHECK(make_service_folder(http, *cluster.service, run_id,
                                       retry_limits(cluster, spec.timeout), stop));
+  ERNSTFALL_TRY(const UploadWay way,
+                ask_upload_way(http, *cluster.service, retry_limits(cluster, spec.timeout), stop));
   ERNSTFALL_TRY(const SourceId source,
                 history.define_source({0, writer, std::string(kLedgerWebdav.name), "",
                                        period_of(spec.rate_hz).count(), spec.timeout.count()}));
   auto ledger = std::make_unique<WebdavLedger>(history, http, cluster, run_id, writer, spec, source,
-                                               std::move(request), std::move(turn));
+                                               std::move(request), way, std::move(turn));
   ERNSTFALL_CHECK(ledger->begin());
   return ledger;
 }

@@ -2,8 +2,9 @@
 // history, outside the cluster, before anything else happens; all are read back and hashed at the
 // end.
 //
-//   PUT <user's files>/ernstfall-<run id>/<writer>-<seq>   body follows from (run id, writer, seq)
+//   <user's files>/ernstfall-<run id>/<writer>-<seq>   the body follows from (run id, writer, seq)
 //
+// They go by TUS where the service offers that, because its clients then take it, and else by PUT.
 // Open loop like a probe: a write that hangs delays no other. A timeout, a reset or a 5xx is
 // indeterminate: the file may be there. Only an acknowledged file that is gone or differs is lost.
 //

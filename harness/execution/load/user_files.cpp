@@ -12,7 +12,6 @@ namespace {
 constexpr Nanos kAskVolumeMax = std::chrono::seconds(20);  // scaled
 constexpr Nanos kAskAgainAfter = std::chrono::milliseconds(250);
 constexpr int kFolderExists = 405;
-constexpr int kStillProcessing = 425;
 constexpr int kNoSecondCopyYet = 75;
 
 Result<ExecResult> ask_volume(const Cluster& cluster, Remote& remote, const char* what,

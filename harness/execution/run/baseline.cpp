@@ -104,7 +104,10 @@ bool hold_baseline(RunContext& run) {
                         has_enough_answers(*run.board, run.fitted.baseline) &&
                         run.board->tally().acknowledged_writes >= writes_needed;
     const Deadline give_up_at = single_failure(*run.board).empty() ? steady_by : second_try_by;
-    if ((trouble.empty() ? enough || written_by.expired() : give_up_at.expired()) ||
+    // An upload trial ends by itself, and its verdict needs no second try.
+    const bool gives_up = run.board->uploads_are_unreadable() ||
+                          (give_up_at.expired() && trouble.id != Msg::rec_no_upload_read);
+    if ((trouble.empty() ? enough || written_by.expired() : gives_up) ||
         !sleep_until(Deadline::after(kLookPeriod), run.stop))
       break;
   }

@@ -22,6 +22,7 @@ constexpr Nanos kKubernetesBackMax = minutes(1);  // scaled
 constexpr Nanos kStartStateMax = minutes(3);      // scaled
 constexpr Nanos kProveAgainMax = minutes(1);      // scaled
 constexpr Nanos kLastOutageMax = seconds(10);     // scaled
+constexpr Nanos kBriefAuditMax = seconds(15);     // scaled
 constexpr Nanos kCollectMax = seconds(30);        // scaled
 
 // sudo logs every command with its arguments, and those of a runbook step may be secret.
@@ -163,7 +164,10 @@ void collect(RunContext& run) {
   // Beside the probes, the read-back would overload a slow service that a rehearsal is to spare.
   const bool reads_alone = run.traffic->spares_service();
   if (reads_alone) end_watch(run);
-  if (const auto audit = run.traffic->audit(run.within(kAuditMax), run.stop, run.say); !audit)
+  // Without a fault, nothing is learnt by waiting for a service that processes no uploads.
+  const bool is_in_vain = !run.touched && run.board->uploads_are_unreadable();
+  const Deadline read_by = run.within(is_in_vain ? kBriefAuditMax : kAuditMax);
+  if (const auto audit = run.traffic->audit(read_by, run.stop, run.say); !audit)
     run.progress.warn("audit: " + to_string(audit.error()));
   look_for_late_order(run);
   if (!reads_alone) end_watch(run);

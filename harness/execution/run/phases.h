@@ -67,4 +67,7 @@ void collect(RunContext& run);
 Status close_run(RunContext& run);
 void retire_journal(RunContext& run);  // unless the run owes something
 
+// logins.cpp: adds the probe of the login provider to `run.fitted`, if the service names one.
+void watch_login_provider(RunContext& run);
+
 }  // namespace ernstfall

@@ -109,6 +109,7 @@ Status start_traffic(RunContext& run) {
         run.journal->record("files-planned", {{"canary_paths", canary_paths(run.scenario)}}));
   ERNSTFALL_TRY(run.fitted, fit_rates(run.nodes, run.scenario, run.id(), *run.board, run.source,
                                       run.stop, run.say));
+  watch_login_provider(run);
   ERNSTFALL_TRY(run.traffic,
                 Traffic::start(run.nodes, run.fitted, run.id(), *run.board, run.stop, run.say));
   run.traffic_began_at = run.clock.now();

@@ -6,6 +6,15 @@ MESSAGE(lint_login_why, "Either no user can, or the cluster file has the wrong u
         "Niemand kommt an seine Dateien, oder Benutzer, Passwort oder Ordner in der Clusterdatei sind falsch; ein Testlauf könnte nichts beweisen. OpenCloud nimmt statt des Passworts ein App-Token, und das läuft ab.")
 MESSAGE(lint_login_folder, "{0}: there is no folder {1}; name the right one as `files:` of the service in the cluster file",
         "{0}: es gibt keinen Ordner {1}; der richtige gehört als `files:` des Dienstes in die Clusterdatei")
+MESSAGE(lint_login_no_space, "{0}, but the volume is full, and OpenCloud then refuses good app tokens; free some space before you renew it",
+        "{0}, aber das Volume ist voll, und dann weist OpenCloud gültige App-Token ab; erst Platz schaffen, dann erneuern")
+MESSAGE(lint_provider, "nobody can log in", "niemand kann sich anmelden")
+MESSAGE(lint_provider_why, "The login provider fails, and users who are logged in lose their access when their tokens run out. The test user's app token does not need it.",
+        "Der Anmeldedienst ist gestört, und wer angemeldet ist, verliert den Zugang mit dem Ablauf seines Tokens. Das App-Token des Testbenutzers braucht ihn nicht.")
+MESSAGE(lint_stuck, "test uploads have never become readable", "Test-Uploads sind nie lesbar geworden")
+MESSAGE(lint_stuck_why, "OpenCloud acknowledged the files in this folder of the test user, and has processed none. New uploads may fare the same; `check` tries none, a nightly run does. Restart OpenCloud, and delete the folder once uploads work.",
+        "OpenCloud hat die Dateien in diesem Ordner des Testbenutzers bestätigt und keine verarbeitet. Neuen Uploads kann es ebenso gehen; `check` versucht keinen, ein Nachtlauf schon. OpenCloud neu starten und den Ordner löschen, sobald Uploads wieder gehen.")
+MESSAGE(uploads_unreadable, "uploads are acknowledged, but cannot be read after {0} (HTTP {1})", "Uploads werden bestätigt, sind aber nach {0} nicht lesbar (HTTP {1})")
 MESSAGE(lint_maintenance, "the service is in maintenance mode", "der Dienst ist im Wartungsmodus")
 MESSAGE(lint_maintenance_why, "Someone is working on it, or forgot to turn the mode off.", "Jemand arbeitet daran oder hat vergessen, ihn zu beenden.")
 MESSAGE(lint_certificate, "the service's certificate is about to expire", "das Zertifikat des Dienstes läuft bald ab")

@@ -24,6 +24,7 @@ MESSAGE(rec_not_applied, "{0} was not applied: {1}", "{0} wurde nicht ausgelöst
 MESSAGE(rec_failing, "{0} is failing: {1}", "{0} schlägt fehl: {1}")
 MESSAGE(rec_good_for, "{0} has only been healthy for {1}", "{0} ist erst seit {1} fehlerfrei")
 MESSAGE(rec_not_asked_for, "{0} has not been asked for {1}", "{0} wurde {1} lang nicht gefragt")
+MESSAGE(rec_no_upload_read, "no new upload has been read back yet", "noch ist kein neuer Upload zurückgelesen")
 MESSAGE(rec_nobody_watches, "no probe watches the service", "keine Probe beobachtet den Dienst")
 MESSAGE(rec_expected_that, "expected that {0}; instead: {1}", "erwartet: {0}; stattdessen: {1}")
 MESSAGE(rec_no_answer_in, "no answer in {0}", "keine Antwort in {0}")

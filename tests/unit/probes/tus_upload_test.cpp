@@ -48,8 +48,7 @@ TEST_F(TusUpload, EveryPieceArrivesInOrder) {
   EXPECT_EQ(sample.outcome, Outcome::ok) << sample.detail;
   EXPECT_EQ(sample.code, 204);
   (*runner)->stop();
-  // "t0-0", as the name travels.
-  const auto stored = service_.content("ernstfall-run-1/dDAtMA==");
+  const auto stored = service_.content("ernstfall-run-1/t0-0");
   ASSERT_TRUE(stored.has_value());
   EXPECT_EQ(stored->size(), 10'000U);
   EXPECT_EQ(stored->rfind("ernstfall run-1\n", 0), 0U);

@@ -128,8 +128,10 @@ void judge_losses(Simulation& simulation, const RpoResult& rpo, bool has_gaps) {
   const Machine* const server = simulation.model.server();
   if (server == nullptr) return;
   std::set<std::string> kept;
-  for (const auto& write : server->written) kept.insert(write->target);
-  for (const auto& [at, write] : server->page_cache) kept.insert(write->target);
+  for (const auto& write : server->written)
+    kept.insert(write->target + mocks::tus_file_name(*write));
+  for (const auto& [at, write] : server->page_cache)
+    kept.insert(write->target + mocks::tus_file_name(*write));
   std::uint64_t acknowledged = 0;
   std::uint64_t lost = 0;
   for (const std::string& file : simulation.world.acknowledged) {

@@ -27,6 +27,25 @@ std::string curl_files(const ServiceConfig& service) {
                      shell_quote_word(webdav_url(service, "")));
 }
 
+bool volume_is_full(const ClusterFacts& facts) {
+  const NodeFacts* const primary = facts.find(facts.primary());
+  if (primary == nullptr) return false;
+  const auto spaces = free_space_of(*primary, "space");
+  const Argv mounts = volume_mounts(facts.cluster);
+  return spaces && std::ranges::any_of(*spaces, [&mounts](const auto& space) {
+           const auto& [place, free_kib, used_percent] = space;
+           return used_percent >= 100 && contains(mounts, place);
+         });
+}
+
+void judge_login_provider(const ServiceFacts& service, Look& look) {
+  const auto provider = look.need(service.provider);
+  if (!provider || provider->state == LoginProvider::State::works) return;
+  const std::string seen = provider->issuer + ": " + provider->trouble;
+  if (provider->state != LoginProvider::State::broken) return look.unknown(seen);
+  look.about(provider->issuer).found(seen, "curl -v " + shell_quote_word(provider->asked.url));
+}
+
 void judge_durable_uploads(const NodeFacts& host, Look& look) {
   const auto& service = look.facts.service;
   const Cluster& cluster = look.facts.cluster;
@@ -90,10 +109,31 @@ const std::vector<LintRule> kServiceRules{
            const auto status = look.need(service.login);
            if (!status || *status == kMultiStatus) return;
            const std::string answer = fmt::format("PROPFIND: {}", *status);
+           const bool may_be_space = *status == kUnauthorized &&
+                                     service.product == kOpenCloudProduct &&
+                                     volume_is_full(look.facts);
            look.found(*status == kNotFound
                           ? Text(Msg::lint_login_folder, {answer, webdav_url(service.config, "")})
-                          : Text(answer),
+                      : may_be_space ? Text(Msg::lint_login_no_space, {answer})
+                                     : Text(answer),
                       curl_files(service.config));
+         }},
+    {.id = "service.login-provider",
+     .severity = LintSeverity::error,
+     .blocks_upgrade = true,
+     .title = Msg::lint_provider,
+     .source = "https://openid.net/specs/openid-connect-discovery-1_0.html",
+     .judge = judge_login_provider},
+    {.id = "service.stuck-uploads",
+     .severity = LintSeverity::warning,
+     .blocks_upgrade = true,
+     .title = Msg::lint_stuck,
+     .source = "docs/how-to/troubleshooting.md",
+     .judge =
+         [](const ServiceFacts& service, Look& look) {
+           for (const std::string& folder : look.each(service.stuck_folders))
+             look.found(folder + ": HTTP 425",
+                        "opencloud storage-users uploads sessions --processing");
          }},
     {.id = "service.maintenance",
      .severity = LintSeverity::warning,

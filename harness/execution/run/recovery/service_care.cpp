@@ -3,17 +3,16 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/execution/faults/fault.h"
 #include "harness/execution/run/recovery/repair_steps.h"
 #include "harness/execution/run/recovery/steer_pods.h"
 #include "harness/execution/run/watchers/mounts.h"
-#include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/stored.h"
 #include "probes/client_engine.h"
 #include "probes/http_judgement.h"
 #include "probes/service_request.h"
+#include "probes/upload_trial.h"
 
 namespace ernstfall {
 namespace {
@@ -52,22 +51,18 @@ Status ask_health_page(const NodeSet& nodes, const std::stop_token& stop) {
   return served_if_good(page, judge_page(page, health.contains, health.json));
 }
 
+// Errc::corrupt: uploads are acknowledged, and were waited for in vain.
 Status upload_a_file(const NodeSet& nodes, const std::string& run_id, const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
-  const std::string folder = run_folder(run_id) + "/";
-  ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "MKCOL", folder));
-  ERNSTFALL_TRY(HttpResponse answer, await_answer(nodes, request, stop));
-  if (answer.completed() && answer.status != kUnauthorized && !is_turned_away(answer)) {
-    request.method = "PUT";
-    request.url = webdav_url(*cluster.service, folder + "served-" + make_token());
-    request.body = run_id;
-    ERNSTFALL_TRY(answer, await_answer(nodes, request, stop));
-  }
-  ERNSTFALL_CHECK(served_if_good(answer, judge_stored(answer)));
-  request.method = "GET";
-  request.body.clear();
-  ERNSTFALL_TRY(answer, await_answer(nodes, request, stop));
-  return served_if_good(answer, judge_known_file(answer, run_id.size(), sha256_hex(run_id)));
+  ERNSTFALL_TRY(HttpRequest folder,
+                webdav_request(*cluster.service, "GET", run_folder(run_id) + "/"));
+  UploadTrial trial(
+      [&](HttpRequest request) { return await_answer(nodes, std::move(request), stop); },
+      std::move(folder), cluster.scaled(kReadableMax));
+  ERNSTFALL_TRY(const TriedUpload tried, trial.run(stop));
+  if (tried.end == TriedUpload::End::unreadable)
+    return fail(Errc::corrupt, "{}", tried.judgement.detail);
+  return served_if_good(tried.last, tried.judgement);
 }
 
 Text why_not_served(const Status& page, const Error& error) {
@@ -87,7 +82,9 @@ ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, Serv
   // A hiccup now must not switch off the check at the end.
   const auto works = [](const auto& ask) {
     const Status first = ask();
-    return first.has_value() || (first.error().code != Errc::auth && ask().has_value());
+    if (first) return true;
+    return first.error().code != Errc::auth && first.error().code != Errc::corrupt &&
+           ask().has_value();
   };
   return {wanted.health && works([&] { return ask_health_page(nodes, stop); }),
           wanted.uploads && works([&] { return upload_a_file(nodes, run_id, stop); })};
@@ -131,6 +128,8 @@ Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& st
     // A service on an empty folder may answer, and even take uploads.
     Text trouble = stored ? off_volume_now(nodes_, stop) : why_not_served(page, stored.error());
     if (trouble.empty()) return {};
+    // That verdict already rests on many requests.
+    if (!stored && stored.error().code == Errc::corrupt) asked = std::max(asked, kLeastRequests);
     if (asked >= kLeastRequests && rescue_pods(stop)) deadline = Deadline::after(grace());
     if (asked >= kLeastRequests && deadline.expired()) return trouble;
     if (asked == kLeastRequests)

@@ -10,6 +10,7 @@
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/stored.h"
 #include "probes/client_engine.h"
+#include "probes/upload_trial.h"
 
 namespace ernstfall {
 namespace {
@@ -27,6 +28,7 @@ Result<SourceId> LiveBoard::define_source(Source source) {
   ERNSTFALL_TRY(const SourceId id, inner_.define_source(source));
   source.id = id;
   const std::lock_guard lock(mutex_);
+  if (source.kind == kUploadTrials) upload_trial_began_ = -1;
   views_[id].source = std::move(source);
   return id;
 }
@@ -35,17 +37,18 @@ Status LiveBoard::append(const Sample& sample) {
   {
     const std::lock_guard lock(mutex_);
     SourceView& view = views_[sample.source];
+    if (view.source.kind == kUploadTrials) take_upload_trial(sample);
     if (sample.outcome == Outcome::missed) ++view.missed;
     if (sample.outcome == Outcome::missed && sample.code > 0) view.was_turned_away = true;
     if (sample.outcome != Outcome::held_back)
       view.client_defect = sample.code == -kClientBroke ? sample.detail : "";
     // Like the previous request.
     if (sample.outcome == Outcome::held_back && view.is_service())
-      keep_answer({sample.ended, !view.bad_since});
+      keep_answer(view, {sample.ended, !view.bad_since});
     if (was_asked(sample.outcome) ||
         (view.source.kind == kNodeReach.name && could_not_be_sent(sample))) {
       const bool good = is_available(sample.outcome);
-      if (view.is_service()) keep_answer({sample.ended, good});
+      if (view.is_service()) keep_answer(view, {sample.ended, good});
       ++(good ? view.good : view.bad);
       view.last_ended = std::max(view.last_ended, sample.ended);
       view.last_latency_ns = sample.ended - sample.scheduled;
@@ -68,14 +71,53 @@ Status LiveBoard::append(const Sample& sample) {
   return inner_.append(sample);
 }
 
+// Under the lock.
+void LiveBoard::take_upload_trial(const Sample& sample) {
+  upload_trial_began_ = sample.started;
+  if (sample.outcome == Outcome::failed) unreadable_uploads_ = sample.detail;
+  if (sample.outcome != Outcome::ok || std::exchange(unreadable_uploads_, {}).empty()) return;
+  // The report counts the recovery from here, so the run has to as well.
+  for (auto& [id, view] : views_) {
+    if (!stores_files(view.source)) continue;
+    view.good_since.reset();
+    view.good_in_a_row = 0;
+  }
+}
+
+// Under the lock.
+bool LiveBoard::lacks_upload_trial() const {
+  return upload_trial_began_ && std::ranges::any_of(views_, [this](const auto& one) {
+           return one.second.is_service() && one.second.good_since > upload_trial_began_;
+         });
+}
+
+bool LiveBoard::awaits_upload_trial() const {
+  const std::lock_guard lock(mutex_);
+  return lacks_upload_trial();
+}
+
+bool LiveBoard::uploads_are_unreadable() const {
+  const std::lock_guard lock(mutex_);
+  return !unreadable_uploads_.empty();
+}
+
+Text LiveBoard::login_trouble() const {
+  const std::lock_guard lock(mutex_);
+  for (const auto& [id, view] : views_)
+    if (view.is_login_provider() && view.bad_since)
+      return {Msg::rec_failing, {view.source.name, view.last_detail}};
+  return {};
+}
+
 void LiveBoard::keep_answers(Nanos window) {
   const std::lock_guard lock(mutex_);
   keep_ = window;
 }
 
 // Under the lock. Answers may come a little out of order: what stays too long is not counted.
-void LiveBoard::keep_answer(const Answer& answer) {
-  if (keep_.count() == 0) return;
+void LiveBoard::keep_answer(const SourceView& view, Answer answer) {
+  if (keep_.count() == 0 || view.is_login_provider()) return;
+  if (stores_files(view.source) && !unreadable_uploads_.empty()) answer.good = false;
   first_answer_ = std::min(first_answer_.value_or(answer.ended), answer.ended);
   answers_.push_back(answer);
   while (!answers_.empty() &&
@@ -144,6 +186,8 @@ std::vector<SourceView> LiveBoard::views() const {
 
 Text LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
   const std::lock_guard lock(mutex_);
+  if (!unreadable_uploads_.empty())
+    return {Msg::rec_failing, {std::string(kUploadTrials), unreadable_uploads_}};
   bool any = false;
   for (const auto& [id, view] : views_) {
     if (!view.is_service()) continue;
@@ -164,6 +208,7 @@ Text LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
       return Text(Msg::rec_not_asked_for,
                   {view.source.name, duration_value(Nanos(now - view.last_ended))});
   }
+  if (lacks_upload_trial()) return Msg::rec_no_upload_read;
   return any ? Text() : Text(Msg::rec_nobody_watches);
 }
 
@@ -215,7 +260,7 @@ std::optional<TimeNs> LiveBoard::all_since(std::optional<TimeNs> SourceView::*mo
   const std::lock_guard lock(mutex_);
   std::optional<TimeNs> since;
   for (const auto& [id, view] : views_) {
-    if (!view.is_service()) continue;
+    if (!view.is_service() || (view.is_login_provider() && !(view.*moment))) continue;
     if (!(view.*moment)) return std::nullopt;
     since = std::max(since.value_or(*(view.*moment)), *(view.*moment));
   }

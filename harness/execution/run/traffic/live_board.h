@@ -38,6 +38,8 @@ struct SourceView {
 
   // Probes as a user would, not one node.
   bool is_service() const { return service_rank(source) > 0; }
+  // The provider may be another server, whose answers say nothing for the service.
+  bool is_login_provider() const { return source.kind == kLoginProvider.name; }
 };
 
 // What the ledgers and watchers have told so far.
@@ -71,6 +73,12 @@ class LiveBoard final : public HistoryWriter {
   bool service_recovered(TimeNs moment, TimeNs now, TimeNs stable_ns) const;
   // The first service source that is not stable, in words; empty when all are.
   Text service_trouble(TimeNs now, TimeNs stable_ns) const;
+  // By the latest upload trial that showed anything; see upload_watch.h.
+  bool uploads_are_unreadable() const;
+  // The service has answered well only since the latest trial began, so it may not process uploads.
+  bool awaits_upload_trial() const;
+  // Why the login provider's probe fails now; empty if it does not.
+  Text login_trouble() const;
   Tally tally() const;
   // Returns at the ledger's next acknowledgement, or at the deadline.
   void wait_for_acknowledgement(Deadline deadline, const std::stop_token& stop);
@@ -101,8 +109,11 @@ class LiveBoard final : public HistoryWriter {
     TimeNs ended;
     bool good;
   };
-  void keep_answer(const Answer& answer);
-  // The latest `moment` across service sources; nullopt: one of them has none.
+  void keep_answer(const SourceView& view, Answer answer);
+  void take_upload_trial(const Sample& sample);
+  bool lacks_upload_trial() const;
+  // The latest `moment` across service sources; nullopt: one of them has none, other than
+  // the login provider.
   std::optional<TimeNs> all_since(std::optional<TimeNs> SourceView::*moment) const;
   // The earliest `moment` across service sources, of those later than `after`.
   std::optional<TimeNs> earliest(std::optional<TimeNs> SourceView::*moment,
@@ -111,6 +122,8 @@ class LiveBoard final : public HistoryWriter {
   Nanos keep_{};
   std::deque<Answer> answers_;
   std::optional<TimeNs> first_answer_;
+  std::optional<TimeNs> upload_trial_began_;  // the latest that has ended; none: there is no watch
+  std::string unreadable_uploads_;            // what the trial said of them
   Tally tally_;
   Condition acknowledgement_;
   std::map<std::string, TimeNs> promoted_at_;  // by node

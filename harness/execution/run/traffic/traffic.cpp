@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "harness/execution/faults/fault.h"
+#include "harness/execution/run/traffic/upload_watch.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
 #include "harness/foundation/core/threads.h"
@@ -23,6 +24,13 @@ bool freezes_a_process(const Scenario& scenario) {
     const FaultType* const type = find_fault(fault.fault);
     return type != nullptr && type->traits.has(FaultTrait::process_hangs);
   });
+}
+
+bool uploads_files(const Scenario& scenario) {
+  return scenario.writes_to_service() ||
+         std::ranges::any_of(scenario.probes, [](const ProbeSpec& probe) {
+           return stores_files({0, "", probe.probe, "", 0, 0});
+         });
 }
 
 }  // namespace
@@ -59,6 +67,10 @@ Status Traffic::begin(const Scenario& scenario, const std::stop_token& stop, con
     if (spec.spares_service) sparing_.push_back(versioned_files_.size());
     versioned_files_.push_back(std::move(file));
   }
+  if (!nodes_.cluster().has_web_service() || !watches_service(scenario) || !uploads_files(scenario))
+    return {};
+  ERNSTFALL_TRY(upload_watch_, watch_uploads(board_, *http_, nodes_.cluster(), run_id_,
+                                             turn_every(kUploadWatchLook)));
   return {};
 }
 
@@ -110,6 +122,7 @@ Status Traffic::audit(Deadline deadline, const std::stop_token& stop, const Say&
 }
 
 void Traffic::stop_probes() {
+  upload_watch_.stop();
   if (probes_) probes_->stop();
 }
 

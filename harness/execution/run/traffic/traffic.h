@@ -72,6 +72,7 @@ class Traffic {
   std::vector<std::unique_ptr<VersionedFile>> versioned_files_;
   std::vector<std::unique_ptr<BlockCanary>> canaries_;
   std::vector<std::size_t> sparing_;  // indices of ledgers, and of their versioned files
+  Thread upload_watch_;
 };
 
 }  // namespace ernstfall
