@@ -3,6 +3,7 @@
 
 #include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/output.h"
+#include "harness/execution/facts/try_an_upload.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/state/cluster_state.h"
 
@@ -44,6 +45,9 @@ std::optional<LintReport> look_at_cluster(NightReport& night, const Cluster& clu
   if (cluster.service) night.users = now.users;
   if (now.users.state == Users::cut_off && !now.advice.options.empty())
     night.first_aid = now.advice.options.front().title;
+  if (now.users.state == Users::served && check_window_now(cluster))
+    if (UsersState uploads = try_an_upload(cluster, world, stop); uploads.are_harmed())
+      night.users = std::move(uploads);
   return std::move(*report);
 }
 
