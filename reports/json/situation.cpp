@@ -90,7 +90,10 @@ void procedure_fields(JsonFields& fields, const Procedure& one) {
 void situation_fields(JsonFields& fields, const Situation& now) {
   fields("outage", now.is_outage());
   fields("case", now.advice.which);
-  fields("users_served", now.advice.users_served);
+  fields("users", now.users.state);
+  fields.or_null("users_why", now.users.why);
+  fields("users_served",
+         now.users.state == Users::unknown ? std::nullopt : std::optional(now.users.are_served()));
   fields.or_null("primary", now.primary);
   fields.or_null("primary_since", now.primary_since_utc);
   fields.or_null("moved_from", now.moved_from);

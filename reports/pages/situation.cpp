@@ -33,8 +33,19 @@ Finding promotion_finding(const outage::Advice& advice) {
   return {tone, {word, {advice.candidate}}, {}};
 }
 
-Msg users_sentence(const Situation& situation) {
+// Empty if there is nothing to add to the advice's own word.
+Text users_reason(const UsersState& users) {
+  if (users.why.empty() || users.why.id == Msg::users_no_service) return {};
+  return {users.are_harmed()   ? Msg::now_harmed
+          : users.are_served() ? Msg::now_only_here
+                               : Msg::now_unknown_because,
+          {inner(users.why)}};
+}
+
+Text users_sentence(const Situation& situation) {
   const std::optional<bool> served = situation.advice.users_served;
+  if (Text reason = users_reason(situation.users); served != false && !reason.empty())
+    return reason;
   if (!served) return Msg::now_served_unknown;
   if (*served) return Msg::now_served;
   return situation.state.service_answers == true && !situation.state.is_in_maintenance &&
@@ -85,6 +96,8 @@ void add_situation(const Situation& situation, const View& view, Document& page)
     page.finding = promotion_finding(situation.advice);
     page.finding.meaning = users_sentence(situation);
     head.parts.emplace_back(Paragraph{sentences(situation.advice.reasons)});
+  } else if (const Text reason = users_reason(situation.users); !reason.empty()) {
+    head.parts.emplace_back(Paragraph{reason});
   }
   if (!situation.moved_from.empty()) head.parts.emplace_back(Paragraph{situation.move()});
   if (!situation.nodes.empty())

@@ -77,6 +77,8 @@ struct Machine {
   SteadyTime moved_until = {};  // its journal shows a recent move of the address
   int root_free_percent = 50;
   bool runs_backup = false;  // a neighbour's timer job
+  bool has_curl = true;
+  bool locks_harness_out = false;  // of SSH, which its peers still reach
 
   bool primary = false;
   std::string disk = "UpToDate";
@@ -155,6 +157,8 @@ class Model {
   std::optional<SteadyTime> other_resource_behind_since;
   // A proxy or a defect that answers in the service's place.
   std::function<std::optional<mocks::HttpServer::Answer>(const Write&)> in_front;
+  // What the harness alone gets for each request; with Fault::hang, nothing.
+  std::optional<mocks::HttpServer::Answer> ban;
   // Answers a script in place of the shell, unless it returns nothing.
   std::function<std::optional<ExecResult>(const Machine&, const std::string& order, const Argv&)>
       own_script;

@@ -5,6 +5,7 @@
 
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
+#include "tests/mocks/sim_http.h"
 
 namespace ernstfall::sim {
 namespace {
@@ -126,6 +127,41 @@ ExecResult sweep(Model& model, Machine& machine) {
   return says("");
 }
 
+// The calls that second_look.cpp appends to its script. A node's request passes by Model::ban.
+ExecResult second_look(Model& model, const Machine& machine, const std::string& script) {
+  std::string text = "== greeted\n";
+  std::vector<Write> requests;
+  for (const std::string& line : split(script, '\n')) {
+    const Argv parts = split(line, '"');
+    if (line.starts_with("greet ") && model.passes(machine, &model.node(words_of(line)[1]), "22"))
+      text += words_of(line)[1] + "\n";
+    if (line.starts_with("url = "))
+      requests.emplace_back().target = parts[1].substr(parts[1].find('/', 8));
+    if (line.starts_with("request = ")) requests.back().method = parts[1];
+    if (line.starts_with("header = ")) requests.back().headers.push_back(parts[1]);
+    if (line.starts_with("data-raw = ")) requests.back().body = parts[1];
+    if (line.starts_with("user = "))
+      requests.back().headers.push_back(
+          "Authorization: " +
+          mocks::basic_authorization(split(parts[1], ':')[0], split(parts[1], ':')[1]));
+  }
+  const Deadline deadline = Deadline::after(8s);  // before SSH gives up
+  for (std::size_t i = 0; i < requests.size() && machine.has_curl; ++i) {
+    Write& request = requests[i];
+    request.headers.push_back(fmt::format("Content-Length: {}", request.body.size()));
+    const auto answer = ask<mocks::HttpServer::Answer>(deadline, {}, [&model, request, deadline] {
+      return model.serve(request, deadline.time());
+    });
+    text += fmt::format("== {}\n", i);
+    if (!answer || answer->fault != mocks::HttpServer::Answer::Fault::none)
+      return says(text + "|\n|000   28\n== end\n");
+    text += fmt::format("|{}\n|{} {} {} 0\n", replace_all(answer->body, "\n", "\n|"),
+                        answer->status, machine.address, model.load.address);
+    if (answer->status == 401 || answer->status == 429) break;
+  }
+  return says(text + "== end\n");
+}
+
 ExecResult runbook_step(Model& model, Machine& machine, const Argv& argv) {
   const std::string line = join(argv, " ");
   if (line.starts_with("drbdadm primary"))
@@ -154,6 +190,7 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   if (auto said = model.own_script ? model.own_script(machine, order, argv) : std::nullopt)
     return *said;
   if (order == "state") return state(model, machine, argv[2]);
+  if (order == "second_look") return second_look(model, machine, command.stdin_text);
   if (order == "sweep") return sweep(model, machine);
   if (order == "cluster_lock") return cluster_lock(machine, {argv.begin() + 3, argv.end()});
   if (order == "mounts")
@@ -173,7 +210,8 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
     return says(
         "== config\nresource r0 { net { protocol C; } }\n"
         "== modules\n== boot-service\ndisabled\n== end\n");
-  if (contains(Argv{"settings", "k8s", "timeouts", "journals"}, order)) return says("== end\n");
+  if (contains(Argv{"entry", "settings", "k8s", "timeouts", "journals"}, order))
+    return says("== end\n");
   if (!command.stdin_text.empty())
     return fault_step(model, machine, words_of(order), {argv.begin() + 3, argv.end()});
   if (order.ends_with("boot_id")) return says(boot_id(machine));

@@ -114,7 +114,7 @@ class SimSsh final : public Remote {
     return ask_unreliably<ExecResult>(
         world_, deadline, stop,
         [&model = world_.model, &machine = machine_, command]() -> std::optional<ExecResult> {
-          if (!machine.up) return std::nullopt;
+          if (!machine.up || machine.locks_harness_out) return std::nullopt;
           ExecResult result = execute(model, machine, command);
           return machine.up ? std::optional(result) : std::nullopt;
         });
@@ -135,8 +135,9 @@ class SimSsh final : public Remote {
   SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
     return ask_afar<SignOfLife>(world_, deadline, stop,
                                 [&machine = machine_] {
-                                  return machine.up ? std::optional(SignOfLife::greeting)
-                                                    : std::nullopt;
+                                  return machine.up && !machine.locks_harness_out
+                                             ? std::optional(SignOfLife::greeting)
+                                             : std::nullopt;
                                 })
         .value_or(SignOfLife::none);
   }
@@ -258,7 +259,11 @@ Result<std::unique_ptr<HttpEngine>> SimWorld::http(const RunClock& clock) const 
   return simulated_http(
       clock,
       [this](const Write& request, Deadline deadline) {
-        return over_the_line(*this, [&] { return model.serve(request, deadline.time()); });
+        return over_the_line(*this, [&]() -> std::optional<mocks::HttpServer::Answer> {
+          if (!model.ban) return model.serve(request, deadline.time());
+          return model.ban->fault == mocks::HttpServer::Answer::Fault::hang ? std::nullopt
+                                                                            : model.ban;
+        });
       },
       [this](const HttpRequest& request, const HttpResponse& response) {
         // Only the audit's own upload and those of a ramp keep their connection.

@@ -38,6 +38,7 @@ class SimWorld final : public World {
   Result<std::unique_ptr<Keeper>> keeper(const std::filesystem::path& program,
                                          const std::filesystem::path& run_folder, Nanos timeout,
                                          double time_scale) const override;
+  Result<std::string> address_of(const std::string&) const override { return model.load.address; }
   Result<std::string> ask_locally(const Argv&, const std::stop_token&) const override { return ""; }
 
   TellOwner owner() const;

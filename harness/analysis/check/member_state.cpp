@@ -33,6 +33,7 @@ Presence presence_of(const ClusterFacts& facts, const DrbdFacts& drbd) {
   if (drbd.running()) return Presence::drbd_up;
   if (drbd.is_down()) return Presence::drbd_down;
   if (contains(facts.switched_off, drbd.node)) return Presence::off;
+  if (facts.is_locked_out_of(drbd.node)) return Presence::unread;
   const NodeFacts* const host = facts.find(drbd.node);
   const Errc why = drbd.state.error().code;
   const bool is_silent = why == Errc::timeout || why == Errc::unreachable;
@@ -40,10 +41,30 @@ Presence presence_of(const ClusterFacts& facts, const DrbdFacts& drbd) {
                                                                  : Presence::unread;
 }
 
+// Where DRBD has other names for the members too, it is open which of its peers is the missing one.
+Argv strangers_of(const DrbdFacts& drbd) {
+  const Argv names = drbd.unlisted_peers();
+  const bool is_clear =
+      !names.empty() && drbd.state->connections.size() + 1 == drbd.members.size() + names.size();
+  return is_clear ? names : Argv();
+}
+
+// The log may be old, so it only names a holder of a device that is open now.
+void add_holders(const DrbdFacts& drbd, Member& member) {
+  Argv names = drbd.known_lines("holders");
+  const bool is_open = std::ranges::any_of(
+      drbd.state->volumes, [](const auto& volume) { return volume.second.is_open == true; });
+  if (drbd.is_primary() || (names.empty() && !is_open)) return;
+  if (const std::string logged = drbd.log().held_open_by; names.empty() && !logged.empty())
+    names.push_back(logged);
+  member.holders = with_more(member.holders.value_or(Argv()), names);
+}
+
 void add_link(const DrbdFacts& drbd, const std::string& name, const DrbdConnection& seen,
               Member& member) {
   using outage::Connection;
-  const std::string peer = drbd_peer(drbd.members, drbd.node, name);
+  const std::string peer =
+      contains(strangers_of(drbd), name) ? name : drbd_peer(drbd.members, drbd.node, name);
   outage::Link* link = find_by(member.links, &outage::Link::peer, peer);
   if (link == nullptr)
     link = &member.links.emplace_back(outage::Link{.peer = peer, .peer_disk = Disk::up_to_date});
@@ -212,9 +233,13 @@ outage::Member member_of(const ClusterFacts& facts, const std::string& node) {
     member.presence = std::min(member.presence, presence_of(facts, *drbd));
     if (drbd->running()) add_resource(*drbd, member);
     const Volume volume = volume_of(facts, *drbd);
+    // The advice unmounts the volume anyway.
+    if (drbd->running() && volume <= Volume::unmounted) add_holders(*drbd, member);
     if (volume != Volume::unknown) worst = std::min(worst.value_or(volume), volume);
   }
   if (!member.is_up()) member = {node, member.has_copy, member.presence};
+  if (facts.second_look.locked_out.contains(node))
+    member.reached_from = facts.second_look.locked_out.at(node);
   member.volume = worst.value_or(Volume::unknown);
   for (const char* manager : {"pacemaker", "drbd-reactor"})
     if (first.is_managed_by(manager)) member.manager = manager;
@@ -228,6 +253,21 @@ outage::Member member_of(const ClusterFacts& facts, const std::string& node) {
       !first.is_version_8() ||
       (!member.is_suspended && (member.kubelet == outage::Kubelet::fine || !member.is_mounted()));
   return member;
+}
+
+std::vector<outage::Member> unlisted_members(const ClusterFacts& facts) {
+  std::vector<outage::Member> found;
+  for (const DrbdFacts& drbd : facts.drbd)
+    for (const std::string& name : member_state::strangers_of(drbd)) {
+      if (contains(found, &outage::Member::node, name)) continue;
+      const auto& volumes = drbd.state->connections.at(name).volumes;
+      const bool is_tiebreaker = !volumes.empty() && volumes.begin()->second.peer_client == true;
+      found.push_back({.node = name,
+                       .has_copy = !is_tiebreaker,
+                       .presence = outage::Presence::unread,
+                       .is_unlisted = true});
+    }
+  return found;
 }
 
 std::vector<outage::Replica> replicas_of(const ClusterFacts& facts, const std::string& node) {

@@ -1,7 +1,6 @@
 // outage_state: the service's answer, the entry point and stranded pods; member_state.cpp has the rest.
 #include "harness/analysis/check/outage_state.h"
 
-#include "harness/analysis/check/lint.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
@@ -14,31 +13,42 @@ namespace {
 using outage::Member;
 using outage::Presence;
 
-// An ignored finding does not serve anybody.
-std::optional<bool> service_answers(const ClusterFacts& facts) {
+// Whether the service answers a read, from whichever place.
+std::optional<bool> service_answers(const ClusterFacts& facts, const outage::State& state) {
   if (!facts.service) return std::nullopt;
-  // Users may trust a certificate, or resolve a name, that this machine does not.
-  const Result<int>& page = facts.service->page;
-  if (!page && page.error().code != Errc::unreachable) return std::nullopt;
-  const LintOutcome outcome = lint(facts, {.rules = {"service.answers"}}).outcomes.front();
-  if (outcome.state == LintOutcome::State::found) return false;
-  if (outcome.state != LintOutcome::State::passed) return std::nullopt;
-  // The status page answers without the volume, and the user's files do not.
-  constexpr int kServerError = 500;
-  const Result<int>& files = facts.service->login;
-  return files ? *files < kServerError : files.error().code != Errc::unreachable;
+  const UsersState users = facts.users();
+  if (users.state == Users::cut_off) return false;
+  if (users.are_served() || facts.service->sight().needs_login() ||
+      users.why.id == Msg::users_only_inside)
+    return true;
+  const Member* const primary = state.find(facts.primary());
+  if (primary != nullptr && primary->service == outage::Service::stopped) return false;
+  return std::nullopt;
 }
 
+// A node that refuses our key is there.
 std::optional<Presence> absence_of(const ClusterFacts& facts, const std::string& node) {
   const NodeFacts* const host = facts.find(node);
-  if (host == nullptr || !host->is_silent()) return std::nullopt;
+  if (host == nullptr || !host->is_silent() || host->whole.error().code == Errc::auth ||
+      facts.is_locked_out_of(node))
+    return std::nullopt;
   return contains(facts.switched_off, node) ? Presence::off : Presence::silent;
+}
+
+// The service may answer a read although DRBD or the volume takes no write.
+UsersState with_drbds_word(UsersState users, const outage::Advice& advice) {
+  if (users.are_harmed()) return users;
+  if (advice.users_served == false) return {Users::cut_off, Msg::users_no_writes};
+  if (users.are_served() && !advice.users_served)
+    return {Users::unknown, Msg::users_writes_unproven};
+  return users;
 }
 
 void add_entry(const ClusterFacts& facts, outage::State& state) {
   state.entry = separate_entry_point(facts.cluster);
   // Any status of HTTP shows that the entry point runs, even if SSH fails.
-  if (!facts.service || (!facts.service->page && facts.service->page.error().code != Errc::busy))
+  if (!facts.service || (!facts.service->page && facts.service->page.error().code != Errc::busy &&
+                         state.service_answers != true))
     state.entry_presence = absence_of(facts, state.entry).value_or(Presence::unread);
   const Argv backends = pluck(facts.entry.known_lines("backends"), [](const std::string& line) {
     return line.substr(line.rfind(' ') + 1);
@@ -64,18 +74,21 @@ outage::State state_of(const ClusterFacts& facts) {
   outage::State state;
   for (const DrbdFacts& drbd : facts.drbd) state.members.push_back(member_of(facts, drbd.node));
   state.preferred = preferred_primary(facts.cluster);
-  state.service_answers = service_answers(facts);
-  const Meaning meaning = facts.service ? facts.service->meaning : Meaning::not_asked;
-  state.is_in_maintenance = meaning == Meaning::maintenance;
-  state.certificate_has_expired = meaning == Meaning::certificate_expired;
+  state.service_answers = service_answers(facts, state);
+  const UsersState users = facts.users();
+  state.is_in_maintenance = users.state == Users::maintenance;
+  state.certificate_has_expired = users.state == Users::certificate_expired;
+  state.is_out_of_sight = users.why.id == Msg::users_nobody_answers;
+  state.new_addresses = new_addresses(facts);
   for (const NodeFacts& host : facts.nodes) {
-    if (state.find(host.node) == nullptr && host.is_silent())
+    if (state.find(host.node) == nullptr && absence_of(facts, host.node))
       state.others_away.push_back(host.node);
     if (host.node == facts.primary() && !host.known_lines("off-volume").empty())
       state.service_is_off_volume = true;
   }
   add_entry(facts, state);
   add_stranded_pods(facts, state);
+  std::ranges::move(unlisted_members(facts), std::back_inserter(state.members));
   return state;
 }
 
@@ -116,6 +129,7 @@ Situation situation_of(const ClusterFacts& facts) {
   Situation now;
   now.state = state_of(facts);
   now.advice = outage::advise(now.state);
+  now.users = with_drbds_word(facts.users(), now.advice);
   now.primary = facts.primary();
   now.moved_from = facts.cluster.moved_from;
   const DrbdFacts* const primary = find_by(facts.drbd, &DrbdFacts::node, now.primary);
@@ -124,6 +138,7 @@ Situation situation_of(const ClusterFacts& facts) {
         format_utc(std::chrono::system_clock::from_time_t(*primary->log().promoted_s));
   std::vector<outage::Replica> replicas;
   for (const Member& member : now.state.members) {
+    if (member.is_unlisted) continue;
     std::ranges::move(replicas_of(facts, member.node), std::back_inserter(replicas));
     if (now.is_outage() && (member.has_copy || !member.is_up()))
       now.nodes.push_back(labelled(member.node, line_of(facts, member)));

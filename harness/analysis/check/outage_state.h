@@ -13,6 +13,10 @@ void take_todays_copies(UserPath& path, const outage::State& state);
 
 // member_state.cpp: one member, over all resources that the service lies on.
 outage::Member member_of(const ClusterFacts& facts, const std::string& node);
+// The peers of DRBD that the cluster file lacks.
+std::vector<outage::Member> unlisted_members(const ClusterFacts& facts);
+// new_addresses.cpp: the nodes that no longer have the address at which DRBD or Ernstfall wants them.
+std::vector<outage::NewAddress> new_addresses(const ClusterFacts& facts);
 std::vector<outage::Replica> replicas_of(const ClusterFacts& facts, const std::string& node);
 
 }  // namespace ernstfall

@@ -151,11 +151,44 @@ Advice decide_while_closed(State state) {
   return advice;
 }
 
+// No command of DRBD works without the address, and the node may run and have the newest copy.
+void put_address_first(const NewAddress& address, Advice& advice) {
+  advice.reasons.insert(
+      advice.reasons.begin(),
+      Text(address.is_own_word ? Msg::now_lost_address : Msg::now_listed_elsewhere,
+           {address.node, address.now, address.before}));
+  const std::vector<Action> reach{{Act::reach_node, address.node}};
+  std::erase_if(advice.options, [&reach](const Option& one) { return one.actions == reach; });
+  advice.options.insert(advice.options.begin(),
+                        Option{{Msg::now_do_old_address, {address.node, address.before}}, reach});
+  if (advice.promotion == Promotion::safe) advice.promotion = Promotion::only_if;
+  if (advice.which != Case::split_brain) advice.which = Case::new_address;
+}
+
+void explain_unread_members(const State& state, Advice& advice) {
+  for (const Member& member : state.members) {
+    if (!member.reached_from.empty())
+      advice.reasons.push_back({Msg::now_locked_out, {member.node, member.reached_from}});
+    if (member.is_unlisted) advice.reasons.push_back({Msg::now_unlisted, {member.node}});
+  }
+}
+
 }  // namespace
 
 Advice advise(const State& state) {
+  if (state.is_out_of_sight)
+    return {Case::out_of_sight,
+            std::nullopt,
+            Promotion::only_if,
+            {},
+            {Text(Msg::now_out_of_sight)},
+            {}};
   const bool is_closed = state.is_in_maintenance || state.certificate_has_expired;
   Advice advice = is_closed ? decide_while_closed(state) : decide(state);
+  if (advice.which != Case::healthy) {
+    for (const NewAddress& address : state.new_addresses) put_address_first(address, advice);
+    explain_unread_members(state, advice);
+  }
   keep_apart(state, advice);
   return advice;
 }

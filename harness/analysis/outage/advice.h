@@ -37,6 +37,9 @@ enum class Case : std::uint8_t {
   wrong_backend,
   maintenance,
   certificate_expired,
+  out_of_sight,
+  new_address,
+  held_open,
   unexplained
 };
 inline constexpr std::size_t kCases = static_cast<std::size_t>(Case::unexplained) + 1;
@@ -49,6 +52,7 @@ constexpr auto enum_names(Case) {
                     "read-only",        "full",          "kubelet-stopped",
                     "service-stopped",  "pod-not-ready", "pods-stranded",
                     "wrong-backend",    "maintenance",   "certificate-expired",
+                    "out-of-sight",     "new-address",   "held-open",
                     "unexplained"};
 }
 static_assert(enum_names(Case{}).size() == kCases);
@@ -59,11 +63,12 @@ constexpr auto enum_names(Promotion) {
   return std::array{"not-needed", "safe", "only-if", "unsafe", "split-brain"};
 }
 
-// commands.cpp says how each is done. A person has to find out how to do the first three.
+// commands.cpp says how each is done. A person has to find out how to do the first four.
 enum class Act : std::uint8_t {
   reach_node,
   repair_link,
   free_space,
+  close_device,
   start_node,
   switch_off,
   show_drbd,
@@ -95,37 +100,14 @@ enum class Act : std::uint8_t {
 };
 inline constexpr std::size_t kActs = static_cast<std::size_t>(Act::restart_service) + 1;
 constexpr auto enum_names(Act) {
-  return std::array{"reach-node",
-                    "repair-link",
-                    "free-space",
-                    "start-node",
-                    "switch-off",
-                    "show-drbd",
-                    "bring-up",
-                    "restart-drbd",
-                    "attach",
-                    "use-new-disk",
-                    "connect",
-                    "disconnect",
-                    "discard",
-                    "resume",
-                    "end-boot-wait",
-                    "outdate",
-                    "force",
-                    "drop-quorum",
-                    "restore-quorum",
-                    "release",
-                    "serve",
-                    "open-for-reading",
-                    "close-after-reading",
-                    "remount",
-                    "repair-volume",
-                    "start-kubelet",
-                    "start-parts",
-                    "show-pods",
-                    "replace-pods",
-                    "send-users",
-                    "restart-service"};
+  return std::array{"reach-node",   "repair-link",   "free-space",       "close-device",
+                    "start-node",   "switch-off",    "show-drbd",        "bring-up",
+                    "restart-drbd", "attach",        "use-new-disk",     "connect",
+                    "disconnect",   "discard",       "resume",           "end-boot-wait",
+                    "outdate",      "force",         "drop-quorum",      "restore-quorum",
+                    "release",      "serve",         "open-for-reading", "close-after-reading",
+                    "remount",      "repair-volume", "start-kubelet",    "start-parts",
+                    "show-pods",    "replace-pods",  "send-users",       "restart-service"};
 }
 static_assert(enum_names(Act{}).size() == kActs);
 

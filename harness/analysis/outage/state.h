@@ -88,6 +88,11 @@ struct Member {
   Kubelet kubelet = Kubelet::fine;
   std::optional<bool> is_reached_by_entry = {};
 
+  std::optional<Argv> holders =
+      {};                         // of a Secondary's device; none: it is not open. Empty: unknown
+  std::string reached_from = {};  // a peer, if only this machine is locked out of it
+  bool is_unlisted = false;       // only DRBD names it
+
   bool is_up() const { return presence == Presence::drbd_up; }
   bool is_away() const { return presence == Presence::off || presence == Presence::silent; }
   bool has_data() const { return is_up() && disk >= Disk::outdated; }
@@ -105,6 +110,13 @@ struct StrandedPods {
   PodSelection pods = {};
 };
 
+struct NewAddress {
+  std::string node;
+  std::string now;
+  std::string before;
+  bool is_own_word = false;  // the node answers; otherwise Kubernetes says so
+};
+
 struct State {
   std::vector<Member> members;
   std::string preferred;                  // the cluster file's Primary
@@ -118,6 +130,8 @@ struct State {
   // By meaning_of() the answer of the status page. No restart and no failover cures them.
   bool is_in_maintenance = false;
   bool certificate_has_expired = false;
+  bool is_out_of_sight = false;  // nothing answers, which this machine's own link would explain
+  std::vector<NewAddress> new_addresses{};
 
   const Member* find(const std::string& node) const;
   // A connection that another member has to it, or nullptr.

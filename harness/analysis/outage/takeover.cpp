@@ -86,6 +86,7 @@ class Takeover {
     offer_to_connect(candidate);
     offer_way_from_entry(candidate);
     const bool comes_later = !advice_.options.empty();
+    const bool is_refused = offer_to_close_devices(candidate);
     Option promotion;
     weigh_unseen_copies(state_, candidate, advice_, promotion);
     add_promotion(state_, candidate, promotion);
@@ -97,7 +98,8 @@ class Takeover {
     if (which == Case::suspended || (which == Case::no_quorum && promotion.may_lose.empty()))
       advice_.promotion = Promotion::not_needed;
     promotion.title = title_of(candidate, which, promotion);
-    if (comes_later) promotion.title = {Msg::now_otherwise, {inner(promotion.title)}};
+    if (comes_later || is_refused)
+      promotion.title = {is_refused ? Msg::now_then : Msg::now_otherwise, {inner(promotion.title)}};
     advice_.options.push_back(promotion);
   }
 
@@ -180,6 +182,21 @@ class Takeover {
         advice_.options.push_back(repair_link(candidate.node, other->node));
       }
     }
+  }
+
+  // DRBD promotes no node while a peer has the device open, if only for reading.
+  bool offer_to_close_devices(const Member& candidate) {
+    bool any = false;
+    for (const Member& peer : state_.members) {
+      if (!peer.holders || candidate.is_primary || !candidate.is_connected_to(peer)) continue;
+      const Text who =
+          peer.holders->empty() ? Text(Msg::now_unknown_holder) : Text(join(*peer.holders, ", "));
+      say(Msg::now_held_open, {peer.node, candidate.node, inner(who)});
+      first(Case::held_open, {{Msg::now_do_close_device, {peer.node, inner(who)}},
+                              {{Act::close_device, peer.node}}});
+      any = true;
+    }
+    return any;
   }
 
   // A promotion helps nobody who cannot get there. A firewall may drop the ping alone, so DRBD on

@@ -3,10 +3,12 @@
 
 #include <algorithm>
 #include <limits>
+#include <set>
 
 #include "harness/analysis/verdict/check.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/messages.h"
 #include "probes/between_slots.h"
 #include "probes/client_engine.h"
@@ -105,6 +107,27 @@ std::vector<BlindStretch> without_witnesses(const History& history) {
   return stretches;
 }
 
+// For each moment at which a node was served and Ernstfall was not: each source's unbroken row of
+// requests that failed in the same way.
+std::set<const Sample*> failed_only_here(const History& history) {
+  std::set<const Sample*> found;
+  for (const Event& event : history.events) {
+    if (event.kind != kinds::kTurnedAway) continue;
+    const std::int64_t status = json_integer_at(event.fields(), {"status"}).value_or(0);
+    const auto differs = [status](const Sample* one) {
+      return is_available(one->outcome) || (status > 0 ? one->code != status : one->code >= 0);
+    };
+    for (std::vector<const Sample*> row : samples_by_source(history)) {
+      std::erase_if(row, [](const Sample* one) { return !was_asked(one->outcome); });
+      std::ranges::stable_sort(row, {}, &Sample::ended);
+      const auto next = std::ranges::upper_bound(row, event.at, {}, &Sample::ended);
+      found.insert(std::find_if(std::make_reverse_iterator(next), row.rend(), differs).base(),
+                   std::find_if(next, row.end(), differs));
+    }
+  }
+  return found;
+}
+
 // Those that overlap the fault or the recovery from it.
 std::vector<BlindStretch> in_the_way(const CheckContext& context) {
   const RunFacts& facts = context.facts;
@@ -134,6 +157,7 @@ CheckResult judge(const CheckContext& context) {
 
 void discount_blind_samples(History& history) {
   history.blind = observer::without_witnesses(history);
+  const std::set<const Sample*> only_here = observer::failed_only_here(history);
   std::vector<BlindStretch> limits;
   for (Sample& sample : history.samples) {
     if (sample.source >= history.sources.size() || is_available(sample.outcome) ||
@@ -142,10 +166,11 @@ void discount_blind_samples(History& history) {
     const Source& source = history.sources[sample.source];
     if (service_rank(source) == 0 && source.kind != kBetweenSlots) continue;
     // Older runs recorded a rate limit as a failure.
-    const bool turned_away =
-        sample.code == kTooManyRequests || (sample.outcome == Outcome::missed && sample.code > 0);
+    const bool turned_away = sample.code == kTooManyRequests ||
+                             (sample.outcome == Outcome::missed && sample.code > 0) ||
+                             only_here.contains(&sample);
     if (turned_away)
-      observer::add_stretch(limits, {sample.started, sample.ended, {}, sample.code},
+      observer::add_stretch(limits, {sample.started, sample.ended, {}, std::max(sample.code, 0)},
                             observer::kSameLimitNs);
     if (sample.code == -kClientBroke)
       observer::add_stretch(limits, {sample.started, sample.ended, {}, 0, sample.detail},
@@ -168,6 +193,7 @@ Text blind_text(const std::vector<BlindStretch>& stretches) {
   const TextValue span = RunPart{first.from, first.until}.words();
   Text text = first.status > 0 ? Text(Msg::obs_turned_away, {span, std::to_string(first.status)})
                                : Text(Msg::obs_no_node, {span, join(first.silent_nodes, ", ")});
+  if (first.status == 0 && first.silent_nodes.empty()) text = {Msg::obs_locked_out, {span}};
   if (!first.client_defect.empty()) text = {Msg::obs_client_broke, {span, first.client_defect}};
   if (stretches.size() == 1) return text;
   return {Msg::obs_more, {inner(text), CountValue{stretches.size() - 1}}};

@@ -5,6 +5,7 @@
 #include "harness/execution/facts/host_sections.h"
 #include "harness/execution/path/pod_hops.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/input/cluster/node_names.h"
 
 namespace ernstfall {
 namespace {
@@ -76,10 +77,70 @@ DrbdLog DrbdFacts::log() const {
     if (!found.promoted_s && has("role( Secondary -> Primary )")) found.promoted_s = at_s;
     if (at_s && has("pdsk( UpToDate -> "))
       found.lost_copy_s.emplace(connection_in(line, is_version_8()), *at_s);
+    if (constexpr std::string_view kHeld = "Held open by ";
+        found.held_open_by.empty() && has(kHeld.data()))
+      found.held_open_by = split(line.substr(line.find(kHeld) + kHeld.size()), '(').front();
     was_mounted_later = was_mounted_later || has("): mounted");
     if (!was_mounted_later && has("Aborting journal")) found.has_aborted_journal = true;
   }
   return found;
+}
+
+// DRBD may call a member by another name, so only a surplus of connections shows that one is missing.
+Argv DrbdFacts::unlisted_peers() const {
+  Argv names;
+  if (!state || state->connections.size() < members.size()) return names;
+  for (const auto& [name, connection] : state->connections)
+    if (own_name(members, name).empty()) names.push_back(name);
+  return names;
+}
+
+Sight ServiceFacts::sight() const {
+  constexpr int kNotFound = 404;
+  constexpr int kServerError = 500;
+  const auto failed = [](const Error& error, AskedFor asked) {
+    const Meaning how = error.code == Errc::busy          ? Meaning::turned_away
+                        : error.code == Errc::unreachable ? Meaning::no_answer
+                        : error.code == Errc::host_key    ? Meaning::untrusted
+                                                          : Meaning::not_asked;
+    return Sight{error.what, how, how == Meaning::turned_away ? kTooManyRequests : 0, asked};
+  };
+  const auto answered = [](int status, AskedFor asked, const std::string& words = {}) {
+    return Sight{fmt::format("HTTP {}: {}", status, words.empty() ? status_words(status) : words),
+                 Meaning::answered, status, asked};
+  };
+  if (meaning == Meaning::maintenance || meaning == Meaning::certificate_expired)
+    return {"closed", meaning};
+  if (!page) return failed(page.error(), AskedFor::first_page);
+  if (config.has_client()) return {};
+  if (*page >= kServerError) return answered(*page, AskedFor::first_page);
+  if (!health) return failed(health.error(), AskedFor::health);
+  if (!unhealthy.empty() || (*page == kNotFound && *health >= kNotFound))
+    return answered(*health, AskedFor::health, unhealthy);
+  // The health page answers without the volume, and the user's files do not.
+  if (!login) {
+    const Sight files = failed(login.error(), AskedFor::files);
+    return files.meaning == Meaning::not_asked ? Sight() : files;
+  }
+  const Sight files = answered(*login, AskedFor::files);
+  return *login >= kServerError || files.is_refused_login() ? files : Sight();
+}
+
+UsersState ClusterFacts::users() const {
+  return users_state(cluster, {.here = service ? std::optional(service->sight()) : std::nullopt,
+                               .others = second_look,
+                               .has_node_off = !switched_off.empty()});
+}
+
+// DRBD's connection alone proves only that the node's kernel runs.
+bool ClusterFacts::is_locked_out_of(const std::string& node) const {
+  if (second_look.locked_out.contains(node)) return true;
+  if (!contains(second_look.silent, node) || second_look.served_nodes().empty()) return false;
+  for (const DrbdFacts& one : drbd)
+    for (const auto& [name, link] : one.state.value_or(DrbdNodeState()).connections)
+      if (link.peer_role == "Primary" && drbd_peer(one.members, one.node, name) == node)
+        return users().are_served();
+  return false;
 }
 
 const NodeFacts* ClusterFacts::find(const std::string& node) const {

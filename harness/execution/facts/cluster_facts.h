@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "harness/execution/facts/upgrade_target.h"
+#include "harness/execution/facts/users_evidence.h"
 #include "harness/execution/path/path.h"
 #include "harness/foundation/drbd/events2.h"
 #include "harness/foundation/drbd/options.h"
@@ -22,6 +23,7 @@ struct DrbdLog {
   // When it last saw each peer's copy as current, by the name of the connection.
   std::map<std::string, std::int64_t> lost_copy_s;
   bool has_aborted_journal = false;  // of the file system, since it was last mounted
+  std::string held_open_by = {};     // the program that DRBD has last named as being in its way
 };
 
 // One DRBD resource on one node; drbd.sh has its sections.
@@ -42,7 +44,8 @@ struct DrbdFacts : NodeFacts {
   Result<std::string> version() const;  // "8.4.11"
   bool is_version_8() const { return version().value_or("").starts_with('8'); }
   bool is_managed_by(std::string_view manager) const;  // linstor, pacemaker or drbd-reactor
-  DrbdLog log() const;  // empty for a user who may not read the journal
+  DrbdLog log() const;          // empty for a user who may not read the journal
+  Argv unlisted_peers() const;  // its connections to nodes that are not among `members`
 };
 
 // The API of Kubernetes, as one node sees it; k8s.sh has its sections.
@@ -66,6 +69,8 @@ struct ServiceFacts {
   Nanos login_took = {};
   bool passed_flush_proxy = false;      // by a header of the health page
   Meaning meaning = Meaning::answered;  // of the status page's answer
+
+  Sight sight() const;  // the first of these answers that would stop a user
 };
 
 struct ClusterFacts {
@@ -77,6 +82,7 @@ struct ClusterFacts {
   std::vector<K8sFacts> k8s = {};            // from each node that may have a key for the API
   std::optional<ServiceFacts> service = {};  // as seen from this machine
   NodeFacts entry = {};                      // entry.sh, on the separate_entry_point()
+  SecondLook second_look = {};               // empty unless the service or a node failed from here
   UpgradeTarget target = {};
   Argv switched_off = {};  // silent nodes, by the word of their power control
   // By node: whether its power control has told its state. Errc::cancelled: nobody waited for it.
@@ -94,6 +100,9 @@ struct ClusterFacts {
   // The API to trust: the first that is ready, else the first; nullptr if none was asked.
   const K8sFacts* k8s_that_answers() const;
   Result<UserPath> path() const;  // with what else each node runs
+  UsersState users() const;       // by the service's answers; the advice adds what DRBD proves
+  // The node is silent, but others see that it runs.
+  bool is_locked_out_of(const std::string& node) const;
 };
 
 // From what host.sh, drbd.sh and k8s.sh have said.

@@ -19,11 +19,27 @@ role_log() {
   minor=$(events2 "$1" | sed -n 's/.* minor:\([0-9]*\).*/\1/p' | head -n 1)
   timeout 5 journalctl -k -r -q -o short-unix --no-pager |
     grep -E -e "(drbd $1[ :/]|block drbd$minor:).*(role|peer|pdsk)\(" \
+      -e "drbd $1/.*: Held open by " \
       -e "Aborting journal on device drbd$minor-|EXT4-fs \(drbd$minor\): mounted" |
     head -n 200
 }
 generations() { $sudo drbdadm get-gi "$1"; }
 boot_wait() { pgrep -f "^[^ ]*drbdsetup[^ ]* wait-connect" || [ $? = 1 ]; }
+# The programs, and the devices such as multipath's, that have a device of the resource open.
+holders() {
+  events2 "$1" | sed -n '/ open:no/!s/^exists device .* minor:\([0-9]*\).*/drbd\1/p' |
+    while read -r device; do
+      ! grep -q "^/dev/$device " /proc/mounts || continue
+      for pid in $(find /proc/[0-9]*/fd -maxdepth 1 -lname "/dev/$device" | cut -d / -f 3); do
+        cat "/proc/$pid/comm"
+      done
+      cat /sys/block/"$device"/holders/*/dm/name
+    done | sort -u
+}
+addresses() {
+  said=$(ip -o addr show) || return 1
+  printf '%s\n' "$said" | awk '{sub("/.*", "", $4); print $4}'
+}
 
 tell version version
 [ -e /proc/drbd ] || tell unloaded true
@@ -38,5 +54,8 @@ tell modules next_kernel
 tell astray files_astray yes
 tell boot-service boot_service
 tell managers managers
+tell holders holders "$1"
+tell addresses addresses
+tell name uname -n
 tell log role_log "$1"
 whole

@@ -2,6 +2,7 @@
 #include "harness/execution/facts/read_facts.h"
 
 #include "embedded/facts.h"
+#include "harness/execution/facts/read_users.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/parallel.h"
 #include "harness/input/cluster/roles.h"
@@ -18,6 +19,7 @@ constexpr Nanos kVerifyStepsMax = std::chrono::seconds(90);
 constexpr Nanos kAskServiceMax = std::chrono::seconds(10);
 // Not scaled. In an outage, only DRBD's answers are worth a longer wait.
 constexpr Nanos kAskInOutageMax = std::chrono::seconds(18);
+constexpr Nanos kAskAgainInOutageMax = std::chrono::seconds(4);
 constexpr Nanos kAskChangesMax = std::chrono::seconds(8);
 constexpr Nanos kPowerInOutageMax = std::chrono::seconds(6);
 // Not scaled, because a kernel answers a knock however busy its node is.
@@ -47,13 +49,15 @@ class Reader {
       const Thread power([&] {
         if (wanted.power_controls) try_power_controls();
       });
-      const Thread service([this] { ask_service(); });
+      const Thread service(
+          [this] { ask_service(soon_.at_most(cluster_.scaled(kAskServiceMax)).remaining()); });
       const Thread entry([this] { ask_entry(); });
       Task lists([this] { return ask_kubernetes(); });
       ask_machines_and_drbd();
       const std::vector<NodeFacts> said = lists.get();
       facts_.k8s = in_parallel(said, [this](const NodeFacts& one) { return follow_path(one); });
     }
+    ask_from_nodes();
     if (wanted.verified_steps)
       in_parallel(facts_.nodes, [this](NodeFacts& host) { verify_steps(host); });
     return facts_;
@@ -168,10 +172,23 @@ class Reader {
     return api;
   }
 
-  void ask_service() {
-    const Nanos timeout = soon_.at_most(cluster_.scaled(kAskServiceMax)).remaining();
+  void ask_service(Nanos timeout) {
     if (cluster_.service)
       facts_.service = read_service(*cluster_.service, timeout, nodes_.world(), stop_);
+  }
+
+  void ask_from_nodes() {
+    Argv silent;
+    for (const NodeFacts& host : facts_.nodes)
+      if (host.is_silent() && is_missed_answer(host.whole.error())) silent.push_back(host.node);
+    const auto here = facts_.service ? std::optional(facts_.service->sight()) : std::nullopt;
+    const bool is_in_doubt = here && here->is_in_doubt();
+    if (!is_in_doubt && silent.empty()) return;
+    UserNeeds needs = reading_needs(cluster_);
+    needs.first_page = needs.health;
+    needs.timeout = dead_.empty() ? cluster_.scaled(kAskServiceMax) : kAskAgainInOutageMax;
+    facts_.second_look = take_second_look(nodes_, here, needs, false, silent, stop_);
+    if (is_in_doubt && !facts_.second_look.served_nodes().empty()) ask_service(needs.timeout);
   }
 
   void ask_entry() {

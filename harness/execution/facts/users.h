@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 
 #include "harness/foundation/core/enum_names.h"
 #include "harness/foundation/lang/text.h"
@@ -38,5 +39,11 @@ struct UsersState {
   // Users cannot do what they came for. Unknown is neither this nor are_served().
   bool are_harmed() const { return state >= Users::maintenance; }
 };
+
+// Each `why` belongs to one state, so an error or the reason why a run ended keeps the state that it
+// quotes. None: the text says nothing of users.
+std::optional<UsersState> users_named_in(const Text& text);
+// Whether the text says that this machine cannot see the service, which shows no harm to users.
+bool hides_the_service(const Text& text);
 
 }  // namespace ernstfall

@@ -29,6 +29,10 @@ Result<std::unique_ptr<Keeper>> World::keeper(const std::filesystem::path& progr
   return arm_keeper(program, run_folder, timeout, time_scale);
 }
 
+Result<std::string> World::address_of(const std::string& host) const {
+  return resolve_to_literal(host);
+}
+
 Result<std::string> World::ask_locally(const Argv& argv, const std::stop_token& stop) const {
   ERNSTFALL_TRY(auto result,
                 run_tool(argv, {}, "", Deadline::after(std::chrono::seconds(10)), stop));

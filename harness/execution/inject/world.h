@@ -25,6 +25,8 @@ class World {
   virtual Result<std::unique_ptr<Keeper>> keeper(const std::filesystem::path& program,
                                                  const std::filesystem::path& run_folder,
                                                  Nanos timeout, double time_scale) const;
+  // The address at which this machine would look for a host.
+  virtual Result<std::string> address_of(const std::string& host) const;
   // The output of a program on this machine that only reads.
   virtual Result<std::string> ask_locally(const Argv& argv, const std::stop_token& stop) const;
 };

@@ -74,6 +74,17 @@ Text single_failure(const LiveBoard& board) {
   return failures == 1 ? what : Text();
 }
 
+// The probes' trouble is the service's only if others have it too.
+Text why_not_steady(RunContext& run, const Text& trouble) {
+  if (const Status open = check_no_maintenance(run.nodes, run.stop); !open)
+    return {Msg::rec_postponed, {inner(message_of(open.error()))}};
+  Text why = look_at_users(run.nodes, reading_needs(run.cluster), LookWhen::before_fault, run.stop)
+                 .users.why;
+  if (why.id == Msg::users_no_service) why = {};
+  if (why.empty() && run.has_lost_link) why = Msg::users_link_was_down;
+  return {Msg::rec_not_steady, {inner(hides_the_service(why) ? why : clauses(why, trouble))}};
+}
+
 }  // namespace
 
 // The steady state must hold for the whole baseline; it may take a moment to begin (first
@@ -99,6 +110,7 @@ bool hold_baseline(RunContext& run) {
   while (true) {
     const TimeNs now = run.clock.now();
     trouble = run.board->service_trouble(now, run.fitted.baseline.count());
+    if (run.board->sees_no_node()) run.has_lost_link = true;
     // On a busy node the load may begin long after the first probe, and needs the same time.
     const bool enough = now - run.traffic_began_at >= run.fitted.baseline.count() &&
                         has_enough_answers(*run.board, run.fitted.baseline) &&
@@ -117,9 +129,7 @@ bool hold_baseline(RunContext& run) {
   run.event(kinds::kBaseline, baseline);
   run.steady_at = run.clock.now();
   if (!trouble.empty() && !run.stopped()) {
-    const Status open = check_no_maintenance(run.nodes, run.stop);
-    run.abort(open ? Text(Msg::rec_not_steady, {inner(trouble)})
-                   : Text(Msg::rec_postponed, {inner(message_of(open.error()))}));
+    run.abort(why_not_steady(run, trouble));
     for (const StateDifference& dead : dead_volumes(run.nodes, run.stop)) run.report_residue(dead);
   }
   return trouble.empty() && !run.stopped();

@@ -53,6 +53,8 @@ struct RunContext {
   std::unique_ptr<Traffic> traffic = {};
   std::optional<ClockWatch> clocks = {};
   std::unique_ptr<MetricWatch> metric = {};
+  std::atomic<bool> holds_faults = false;   // from the baseline's end until the last undo
+  std::atomic<bool> has_lost_link = false;  // nothing answered this machine for a while
   Threads watchers = {};
   Threads streams = {};  // the watchers that keep a command running on a node
   std::optional<ServiceCare> care = {};

@@ -120,6 +120,7 @@ void run_step(RunContext& run, PlannedStep& planned, int lane, std::stop_source&
 }
 
 void inject_faults(RunContext& run) {
+  run.holds_faults = true;
   if (run.scenario.has_user_load() && !prepare_user_load(run)) return;
   if (!run.scenario.touches_anything()) {
     const Deadline until = Deadline::after(run.scenario.baseline);

@@ -122,6 +122,22 @@ Result<PreflightResult> settled_preflight(const NodeSet& nodes, const Scenario& 
   return plan;
 }
 
+// What did not answer this machine may have answered others.
+tl::unexpected<Error> with_users_state(const Error& error, const NodeSet& nodes,
+                                       const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
+  Text why;
+  if (is_missed_answer(error))
+    why = look_at_users(nodes, reading_needs(cluster), LookWhen::node_is_silent, stop).users.why;
+  // One more refused login might get this machine banned.
+  if (error.code == Errc::auth && cluster.has_web_service() &&
+      error.where.starts_with(cluster.service->url))
+    why = {Msg::users_login_refused, {std::to_string(kUnauthorized)}};
+  if (why.empty() || why.id == Msg::users_no_service || stop.stop_requested())
+    return tl::unexpected(error);
+  return fail_with(error.code, clauses(why, to_string(error)));
+}
+
 Result<RunOutcome> go_through_phases(RunContext& run) {
   ERNSTFALL_CHECK(open_run(run));
   run.progress.folder(run.folder.string());
@@ -134,7 +150,7 @@ Result<RunOutcome> go_through_phases(RunContext& run) {
   if (const Status prepared = prepare_run(run); !prepared) {
     abandon_run(run, prepared.error());
     if (run.stopped()) return fail(Errc::cancelled, "stopped before a fault was made");
-    return tl::unexpected(prepared.error());
+    return with_users_state(prepared.error(), run.nodes, run.stop);
   }
   if (hold_baseline(run)) {
     inject_faults(run);
@@ -165,7 +181,7 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   auto plan = settled_preflight(*nodes, resolved, options, progress, stop);
   // An interrupted preflight says nothing about the cluster.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
-  if (!plan) return tl::unexpected(plan.error());
+  if (!plan) return with_users_state(plan.error(), *nodes, stop);
   for (const PlannedStep& planned : plan->faults)
     if (rehearses(planned.step) && !options.rehearser)
       return fail(Errc::internal, "this run was started without a rehearser");

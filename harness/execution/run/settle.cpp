@@ -18,6 +18,7 @@ constexpr Nanos kStableAfterReturnMax = std::chrono::minutes(2);  // scaled
 // Journalled first: the run stays dirty until `heal` has seen users served.
 void declare_emergency(RunContext& run, const Text& why) {
   if (run.is_taken_over()) return;
+  if (needs_another_look(why)) (void)run.journal->leave_open(service_undo(), why, false);
   if (hides_the_service(why)) return run.abort(why);
   if (std::exchange(run.emergency, true)) return;
   (void)run.journal->leave_open(service_undo(), why, false);
@@ -158,6 +159,7 @@ class Settling {
 
 void settle(RunContext& run) {
   run.phase("settle", "until the service is stable and every replica has the data");
+  run.holds_faults = false;
   if (run.touched) wait_until_nodes_take_pods(run);
   Settling(run).go();
   if (run.scenario.watches_resets() && run.touched) note_boots(run, run.stop);

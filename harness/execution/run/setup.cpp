@@ -5,6 +5,7 @@
 #include "harness/execution/run/state/volumes.h"
 #include "harness/execution/run/traffic/rate_calibration.h"
 #include "harness/execution/run/watchers/alarm.h"
+#include "harness/execution/run/watchers/bans.h"
 #include "harness/execution/run/watchers/journal.h"
 #include "harness/execution/run/watchers/kubernetes.h"
 #include "harness/execution/run/watchers/mounts.h"
@@ -53,6 +54,8 @@ Status start_watchers(RunContext& run, const std::set<std::string>& kubernetes) 
     run.streams.start([&run, &board](const std::stop_token& stop) {
       tell_what_users_wait_for(board, run.plan.path, run.say, stop);
     });
+  if (cluster.has_web_service())
+    run.watchers.start([&run](const std::stop_token& stop) { watch_for_bans(run, stop); });
   if (const auto& metric = run.scenario.stop_when.metric) {
     ERNSTFALL_TRY(run.metric, MetricWatch::start(run.nodes.world(), *cluster.prometheus, *metric,
                                                  board, run.source, run.progress, seconds(1),
@@ -100,6 +103,7 @@ Status note_what_works(RunContext& run) {
   run.care.emplace(run.nodes, *run.journal, std::move(state),
                    run.cluster.scaled(run.scenario.settle_max),
                    run.step_report(kinds::kOperatorRepair), run.say);
+  run.care->on_turned_away([&run](const Sight& here) { record_turned_away(run, here); });
   return {};
 }
 

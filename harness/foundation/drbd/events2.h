@@ -38,6 +38,7 @@ struct DrbdVolume {
   std::optional<bool> client;
   std::optional<std::int64_t> size_kib = {};  // only with --statistics
   std::string device = {};                    // "drbd0"
+  std::optional<bool> is_open = {};           // nullopt: this version does not say
 };
 struct DrbdPeerVolume {
   std::string replication;  // "Established", "SyncSource", "Off" ...

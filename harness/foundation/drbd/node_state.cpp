@@ -74,6 +74,7 @@ void apply_device(DrbdNodeState& state, const DrbdEvent& event) {
   update(device.disk, event, "disk");
   update(device.quorum, event, "quorum");
   update(device.client, event, "client");
+  update(device.is_open, event, "open");
   if (has_field(event, "minor")) device.device = "drbd" + std::string(event.field("minor"));
   if (has_field(event, "size")) device.size_kib = parse_counter(event.field("size"));
 }

@@ -52,6 +52,8 @@ inline constexpr std::string_view kResidue = "run.residue";
 inline constexpr std::string_view kRefusedWrites = "refused-writes";
 // The same fields, for a change that the run cannot have caused.
 inline constexpr std::string_view kNote = "run.note";
+// The service failed here, with this status or with 0 for no answer, and served a node. {"status"}
+inline constexpr std::string_view kTurnedAway = "run.turned-away";
 inline constexpr std::string_view kEmergency = "run.emergency";  // users are not served: {"why":..}
 inline constexpr std::string_view kResync =
     "run.resync";  // as far as it was seen: {"bytes","took_ns"}

@@ -57,6 +57,7 @@ MESSAGE(survives_despite, "{0}, although {1}", "{0}, obwohl {1}")
 MESSAGE(survives_cut_short, "the fault was ended after {0} of outage, before the limit of {1} had passed", "die Störung wurde nach {0} Ausfall beendet, bevor die Grenze von {1} erreicht war")
 
 MESSAGE(obs_no_node, "{0} Ernstfall could not reach {1} either, which no fault had touched; its own network was probably down", "{0} erreichte Ernstfall auch {1} nicht, wo keine Störung wirkte; vermutlich war sein eigenes Netz ausgefallen")
+MESSAGE(obs_locked_out, "{0} the service answered a node but not Ernstfall, as after a ban or a fault of this machine's network", "{0} antwortete der Dienst einem Knoten, Ernstfall aber nicht, etwa wegen einer Sperre oder des Netzes dieses Rechners")
 MESSAGE(obs_turned_away, "{0} the service turned Ernstfall away with HTTP {1}, a rate limit or a ban; exempt this machine from it", "{0} wies der Dienst Ernstfall mit HTTP {1} ab, wegen einer Ratenbegrenzung oder Sperre; diesen Rechner davon ausnehmen")
 MESSAGE(obs_saw_fault, "Ernstfall could see the service during the fault and the recovery", "Ernstfall konnte den Dienst während der Störung und der Wiederherstellung sehen")
 MESSAGE(obs_more, "{0}, and {1} more {1|time|times}", "{0}, und {1} {1|weiteres Mal|weitere Male}")

@@ -37,3 +37,4 @@
 #include "harness/foundation/lang/recorded.inc"
 #include "harness/foundation/lang/recorded_suite.inc"
 #include "harness/foundation/lang/recorded_end.inc"
+#include "harness/foundation/lang/recorded_users.inc"

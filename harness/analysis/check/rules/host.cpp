@@ -21,6 +21,33 @@ void judge_raids(const NodeFacts& host, Look& look) {
   }
 }
 
+void judge_reachable(const NodeFacts& host, Look& look) {
+  const ClusterFacts& facts = look.facts;
+  // If no node answers, this machine is the likelier cause.
+  const bool is_unseen = facts.second_look.no_node_answers && facts.switched_off.empty() &&
+                         !facts.users().are_harmed();
+  if (host.is_silent() && !is_unseen && !facts.is_locked_out_of(host.node))
+    return look.about({}).found(host.whole.error().what);
+  look.knows(host.text("kernel"));
+}
+
+void judge_unlisted(const ClusterFacts& facts, Look& look) {
+  std::map<std::string, std::string> seen_by;
+  for (const DrbdFacts* drbd : facts.resources())
+    if (look.at(drbd->node).knows(drbd->state))
+      for (const std::string& name : drbd->unlisted_peers())
+        seen_by.emplace("DRBD: " + name, drbd->node);
+  if (const K8sFacts* api = facts.k8s_that_answers(); api != nullptr && api->has("ready")) {
+    const Status listed = api->check_list("nodes");
+    look.at(api->node).judged();
+    if (!listed) look.unknown(listed.error().what);
+    for (const Json& node : api->items("nodes"))
+      if (facts.cluster.find_node(look.name_of(node)) == nullptr)
+        seen_by.emplace("Kubernetes: " + object_name(node), api->node);
+  }
+  for (const auto& [name, node] : seen_by) look.found_on(node, name);
+}
+
 }  // namespace
 
 const std::vector<LintRule> kHostRules{
@@ -29,11 +56,12 @@ const std::vector<LintRule> kHostRules{
      .blocks_upgrade = true,
      .title = Msg::lint_reachable,
      .source = "ssh(1)",
-     .judge =
-         [](const NodeFacts& host, Look& look) {
-           if (host.is_silent()) return look.about({}).found(host.whole.error().what);
-           look.knows(host.text("kernel"));
-         }},
+     .judge = judge_reachable},
+    {.id = "host.unlisted",
+     .severity = LintSeverity::warning,
+     .title = Msg::lint_unlisted,
+     .source = "docs/reference/cluster-file.md",
+     .judge = judge_unlisted},
     {.id = "host.run-in-progress",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,

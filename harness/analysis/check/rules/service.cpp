@@ -37,7 +37,17 @@ void judge_durable_uploads(const NodeFacts& host, Look& look) {
       look.found(mount.place);
 }
 
+// What fails only here, or with this machine's link, is no finding about the service.
+bool is_hidden(const ServiceFacts& service, Look& look) {
+  const UsersState users = look.facts.users();
+  const bool hidden = service.sight().is_in_doubt() && hides_the_service(users.why) &&
+                      users.why.id != Msg::users_cannot_ask;
+  if (hidden) look.unknown(users.why.english());
+  return hidden;
+}
+
 void judge_answers(const ServiceFacts& service, Look& look) {
+  if (!service.sight().needs_login() && is_hidden(service, look)) return;
   constexpr int kNotFound = 404;
   constexpr int kServerError = 500;
   const ServiceConfig& config = service.config;
@@ -88,7 +98,7 @@ const std::vector<LintRule> kServiceRules{
            constexpr int kMultiStatus = 207;
            constexpr int kNotFound = 404;
            const auto status = look.need(service.login);
-           if (!status || *status == kMultiStatus) return;
+           if (!status || *status == kMultiStatus || is_hidden(service, look)) return;
            const std::string answer = fmt::format("PROPFIND: {}", *status);
            look.found(*status == kNotFound
                           ? Text(Msg::lint_login_folder, {answer, webdav_url(service.config, "")})

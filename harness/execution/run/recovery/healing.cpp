@@ -106,9 +106,9 @@ class Aftercare {
         Deadline::after(is_open(kServiceUndoId) ? care_.grace() / 4 : care_.grace());
     const Text trouble = care_.ensure_served(left_alone, healer_.stop);
     healer_.has_repaired = care_.has_repaired();
-    if (trouble.empty()) {
+    if (trouble.empty() || users_named_in(trouble).value_or(UsersState()).are_served()) {
       call_off_emergency(journal_, healer_.options.tell);
-      healer_.done("users are served");
+      healer_.done(clauses("users are served", trouble).english());
       if (is_open(kServiceUndoId)) healer_.mark_clean(service_undo(), journal_);
     } else if (healer_.stop.stop_requested()) {
       healer_.problem("stopped before users were seen to be served");

@@ -3,100 +3,64 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/execution/faults/fault.h"
 #include "harness/execution/run/recovery/repair_steps.h"
 #include "harness/execution/run/recovery/steer_pods.h"
 #include "harness/execution/run/watchers/mounts.h"
-#include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/stored.h"
-#include "probes/client_engine.h"
-#include "probes/http_judgement.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
 namespace {
 
 // All scaled.
-constexpr Nanos kPatientAnswerMax = std::chrono::seconds(20);
 constexpr Nanos kAskServiceEvery = std::chrono::seconds(2);
 constexpr Nanos kStartAfterRepairMax = std::chrono::minutes(3);
 constexpr Nanos kLookForStrandedEvery = std::chrono::seconds(8);
 // One failed request is no broken service.
 constexpr int kLeastRequests = 3;
 
-Result<HttpResponse> await_answer(const NodeSet& nodes, HttpRequest request,
-                                  const std::stop_token& stop) {
-  const Cluster& cluster = nodes.cluster();
-  ERNSTFALL_TRY(const auto http, nodes.world().http(RunClock{}));
-  request.timeout =
-      std::max(cluster.scaled(kPatientAnswerMax), cluster.service->timeout.value_or(Nanos()));
-  return http->perform(std::move(request), stop);
-}
-
-Status served_if_good(const HttpResponse& response, const Judgement& judgement) {
-  if (is_available(judgement.outcome)) return {};
-  if (response.curl_error == kClientBroke) return fail(Errc::unsupported, "{}", judgement.detail);
-  if (!response.completed()) return fail(Errc::unreachable, "{}", judgement.detail);
-  if (is_turned_away(response)) return fail(Errc::busy, "HTTP {}", response.status);
-  return fail(response.status == 401 ? Errc::auth : Errc::protocol, "HTTP {}{}{}", response.status,
-              judgement.detail.empty() ? "" : ": ", judgement.detail);
-}
-
-Status ask_health_page(const NodeSet& nodes, const std::stop_token& stop) {
-  const Cluster& cluster = nodes.cluster();
-  const HealthRequest& health = cluster.service->health;
-  ERNSTFALL_TRY(const HttpResponse page,
-                await_answer(nodes, service_request(*cluster.service, health.path), stop));
-  return served_if_good(page, judge_page(page, health.contains, health.json));
-}
-
-Status upload_a_file(const NodeSet& nodes, const std::string& run_id, const std::stop_token& stop) {
-  const Cluster& cluster = nodes.cluster();
-  const std::string folder = run_folder(run_id) + "/";
-  ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "MKCOL", folder));
-  ERNSTFALL_TRY(HttpResponse answer, await_answer(nodes, request, stop));
-  if (answer.completed() && answer.status != kUnauthorized && !is_turned_away(answer)) {
-    request.method = "PUT";
-    request.url = webdav_url(*cluster.service, folder + "served-" + make_token());
-    request.body = run_id;
-    ERNSTFALL_TRY(answer, await_answer(nodes, request, stop));
-  }
-  ERNSTFALL_CHECK(served_if_good(answer, judge_stored(answer)));
-  request.method = "GET";
-  request.body.clear();
-  ERNSTFALL_TRY(answer, await_answer(nodes, request, stop));
-  return served_if_good(answer, judge_known_file(answer, run_id.size(), sha256_hex(run_id)));
-}
-
-Text why_not_served(const Status& page, const Error& error) {
-  return {error.code == Errc::busy          ? Msg::end_turned_away
-          : error.code == Errc::unsupported ? Msg::end_client_broke
-          : page                            ? Msg::end_uploads_fail
-                                            : Msg::end_health_fails,
+Text why_not_asked(const Error& error) {
+  return {error.code == Errc::unsupported ? Msg::end_client_broke : Msg::end_cannot_ask,
           {inner(message_of(error))}};
 }
 
+// A restart would break off an upgrade, and renews no certificate.
+bool may_be_repaired(const Text& trouble) {
+  const Users state = users_named_in(trouble).value_or(UsersState{Users::cut_off}).state;
+  return state == Users::cut_off || state == Users::uploads_fail;
+}
+
 }  // namespace
+
+UserNeeds needs_of(ServiceProof wanted, const std::string& run_id, const Cluster& cluster) {
+  return {.health = wanted.health,
+          .upload_of_run = wanted.uploads ? run_id : "",
+          .timeout = patient_timeout(cluster)};
+}
 
 ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, ServiceProof wanted,
                            const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   if (!cluster.service) return {};
   // A hiccup now must not switch off the check at the end.
-  const auto works = [](const auto& ask) {
-    const Status first = ask();
-    return first.has_value() || (first.error().code != Errc::auth && ask().has_value());
+  const auto works = [&](ServiceProof one) {
+    const UserNeeds needs = needs_of(one, run_id, cluster);
+    const Result<Sight> first = ask_from_here(nodes, needs, stop);
+    if (first && (first->is_good() || first->is_refused_login())) return first->is_good();
+    return ask_from_here(nodes, needs, stop).map(&Sight::is_good) == true;
   };
-  return {wanted.health && works([&] { return ask_health_page(nodes, stop); }),
-          wanted.uploads && works([&] { return upload_a_file(nodes, run_id, stop); })};
+  return {wanted.health && works({true, false}), wanted.uploads && works({false, true})};
 }
 
 std::string ask_status_page(const NodeSet& nodes, const std::stop_token& stop) {
-  const auto& service = nodes.cluster().service;
-  if (!nodes.cluster().has_web_service()) return {};
-  const auto page = await_answer(nodes, service_request(*service, "status.php"), stop);
+  const Cluster& cluster = nodes.cluster();
+  const auto http = nodes.world().http(RunClock{});
+  if (!cluster.has_web_service() || !http) return {};
+  HttpRequest request = service_request(*cluster.service, "status.php");
+  request.timeout = patient_timeout(cluster);
+  const auto page = (*http)->perform(std::move(request), stop);
   return page ? page->body : "";
 }
 
@@ -124,25 +88,43 @@ Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& st
   const Cluster& cluster = nodes_.cluster();
   // Nothing is demanded of a service that the run has not disturbed, or that failed before.
   if (!run_.service.health && !run_.service.uploads) return {};
+  const UserNeeds needs = needs_of(run_.service, run_.run_id, cluster);
+  std::optional<Deadline> link_back_by;
   for (int asked = 1;; ++asked) {
-    const Status page = run_.service.health ? ask_health_page(nodes_, stop) : Status();
-    const Status stored =
-        page && run_.service.uploads ? upload_a_file(nodes_, run_.run_id, stop) : page;
+    const Result<Sight> here = ask_from_here(nodes_, needs, stop);
+    const bool fails = here && !here->is_good();
     // A service on an empty folder may answer, and even take uploads.
-    Text trouble = stored ? off_volume_now(nodes_, stop) : why_not_served(page, stored.error());
+    Text trouble = !here   ? why_not_asked(here.error())
+                   : fails ? users_state(cluster, {.here = *here, .follows_fault = true}).why
+                           : off_volume_now(nodes_, stop);
     if (trouble.empty()) return {};
     if (asked >= kLeastRequests && rescue_pods(stop)) deadline = Deadline::after(grace());
-    if (asked >= kLeastRequests && deadline.expired()) return trouble;
+    if (asked >= kLeastRequests && deadline.expired()) {
+      if (fails) trouble = ask_nodes_too(needs, *here, stop);
+      if (trouble.id != Msg::users_nobody_answers) return trouble;
+      link_back_by = link_back_by.value_or(Deadline::after(patience_));
+      if (link_back_by->expired()) return trouble;
+      deadline = link_back_by->at_most(grace());
+    }
     if (asked == kLeastRequests)
       say_(fmt::format("{}; waiting for up to {}", trouble.english(),
                        format_roughly(deadline.remaining())));
     // Services ban an address that keeps sending a refused password.
     const Nanos pause = cluster.scaled(kAskServiceEvery);
     const bool refused =
-        !stored && (stored.error().code == Errc::auth || stored.error().code == Errc::busy);
+        fails && (here->is_refused_login() || here->meaning == Meaning::turned_away);
     if (!sleep_until(refused ? deadline.at_most(10 * asked * pause) : Deadline::after(pause), stop))
       return trouble;
   }
+}
+
+Text ServiceCare::ask_nodes_too(const UserNeeds& needs, const Sight& here,
+                                const std::stop_token& stop) {
+  const UsersSeen seen = look_at_users(nodes_, needs, LookWhen::after_fault, stop, here);
+  if (seen.is_turned_away() && on_turned_away_) on_turned_away_(seen.here);
+  if (!seen.users.are_served()) return seen.users.why;
+  const Text off = off_volume_now(nodes_, stop);
+  return off.empty() && seen.is_turned_away() ? seen.users.why : off;
 }
 
 Text ServiceCare::ensure_served(Deadline left_alone, const std::stop_token& stop) {
@@ -152,7 +134,7 @@ Text ServiceCare::ensure_served(Deadline left_alone, const std::stop_token& stop
   if (const auto secret = read_secret(cluster.service->password); run_.service.uploads && !secret)
     return {Msg::end_cannot_ask, {to_string(secret.error())}};
   Text trouble = wait_until_served(left_alone, stop);
-  if (trouble.empty() || hides_the_service(trouble) || stop.stop_requested()) return trouble;
+  if (trouble.empty() || !may_be_repaired(trouble) || stop.stop_requested()) return trouble;
   if (!cluster.allows_repair()) return clauses(trouble, Msg::end_no_repair);
   if (repaired_) return clauses(trouble, Msg::end_repair_in_vain);
   say_(trouble.english() + "; taking the cluster file's repair steps");
@@ -166,11 +148,12 @@ Text ServiceCare::ensure_served(Deadline left_alone, const std::stop_token& stop
     return clauses(trouble, {Msg::end_repair_failed, {inner(message_of(repaired.error()))}});
   trouble = wait_until_served(
       Deadline::after(std::min(patience_, cluster.scaled(kStartAfterRepairMax))), stop);
-  return trouble.empty() ? trouble : clauses(trouble, Msg::end_repair_in_vain);
+  return trouble.empty() || hides_the_service(trouble) ? trouble
+                                                       : clauses(trouble, Msg::end_repair_in_vain);
 }
 
-bool hides_the_service(const Text& trouble) {
-  return trouble.id == Msg::end_turned_away || trouble.id == Msg::end_client_broke;
+bool needs_another_look(const Text& trouble) {
+  return trouble.id == Msg::users_nobody_answers || trouble.id == Msg::end_cannot_ask;
 }
 
 }  // namespace ernstfall

@@ -4,11 +4,13 @@
 // and `heal` have no probes. A health page alone is no proof, because it may work while uploads fail.
 #pragma once
 
+#include "harness/execution/facts/read_users.h"
 #include "harness/execution/inject/journal.h"
 #include "harness/execution/run/recovery/runbook_steps.h"
 
 namespace ernstfall {
 
+UserNeeds needs_of(ServiceProof wanted, const std::string& run_id, const Cluster& cluster);
 // Which of `wanted` works now. An upload goes into the run's folder at the service.
 ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, ServiceProof wanted,
                            const std::stop_token& stop);
@@ -28,8 +30,9 @@ class ServiceCare {
   // How long a broken service is left alone.
   Nanos grace() const;
   void repair_after(Nanos time) { repair_after_ = time; }
-  // Why users are not served; empty if they are. Waits until `left_alone`, and then takes the repair
-  // steps, which it does only once.
+  void on_turned_away(std::function<void(const Sight&)> note) { on_turned_away_ = std::move(note); }
+  // Why users are not seen to be served; empty if they are. Waits until `left_alone`, asks from the
+  // nodes too, and takes the repair steps if users are cut off, which it does only once.
   Text ensure_served(Deadline left_alone, const std::stop_token& stop);
   // For any wait in which users are cut off; it looks only every few seconds. True if it moved a pod.
   bool rescue_pods(const std::stop_token& stop);
@@ -40,6 +43,7 @@ class ServiceCare {
 
  private:
   Text wait_until_served(Deadline deadline, const std::stop_token& stop);
+  Text ask_nodes_too(const UserNeeds& needs, const Sight& here, const std::stop_token& stop);
 
   NodeSet& nodes_;
   Journal& journal_;
@@ -47,14 +51,15 @@ class ServiceCare {
   Nanos patience_;
   StepReport report_;
   Say say_;
+  std::function<void(const Sight&)> on_turned_away_;
   Nanos repair_after_ = nodes_.cluster().repair_after();
   bool repaired_ = false;
   int rescues_left_ = 3;
   Deadline next_rescue_ = Deadline::after({});
 };
 
-// A rate limit or a broken client hides the service from us, and not from its users.
-bool hides_the_service(const Text& trouble);
+// Nothing at all was seen of the service, so the run still owes that look.
+bool needs_another_look(const Text& trouble);
 
 // Empty if there is no answer, or no web service.
 std::string ask_status_page(const NodeSet& nodes, const std::stop_token& stop);

@@ -49,6 +49,7 @@ Status LiveBoard::append(const Sample& sample) {
       ++(good ? view.good : view.bad);
       view.last_ended = std::max(view.last_ended, sample.ended);
       view.last_latency_ns = sample.ended - sample.scheduled;
+      view.last_code = sample.code;
       view.last_detail = sample.detail;
       if (!good) view.last_failure = failure_in_words(sample);
       // Answers may come out of order: a late timeout of an old slot does not end a newer good

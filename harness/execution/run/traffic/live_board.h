@@ -31,6 +31,7 @@ struct SourceView {
   TimeNs good_until = 0;                // arrival of its last
   TimeNs last_ended = 0;
   TimeNs last_latency_ns = 0;
+  std::int32_t last_code = 0;
   std::string last_detail;
   std::string last_failure;
   bool was_turned_away = false;  // by a rate limit or a ban

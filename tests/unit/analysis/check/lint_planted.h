@@ -27,6 +27,8 @@ inline const Planted kPlanted[] = {
      "cloud: restart=unless-stopped"},
     {"host.run-in-progress", "load", "host", "== ours\n",
      "== ours\nlock 57 20261219 on desk (pid 7)\n", "lock 57 20261219 on desk (pid 7)"},
+    {"host.unlisted", "load", "k8s", R"("items":[)", R"("items":[{"metadata":{"name":"spare"}},)",
+     "Kubernetes: spare"},
     {"host.disk-space", "mirror", "host", "36837748      37%", "  1837748      97%",
      "/: 97 % used, 1.8 GiB free"},
     {"host.inodes", "mirror", "host", "3682160    7%", "  82160   98%",

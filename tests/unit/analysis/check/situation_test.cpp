@@ -143,6 +143,76 @@ TEST_F(RealOutage, NeitherMaintenanceNorAnExpiredCertificateGetsARestart) {
   EXPECT_EQ(verdict(without_prod()), "failover safe") << "a dead Primary is still named";
 }
 
+TEST_F(RealOutage, APrimaryThatLocksOnlyThisMachineOutIsNotDown) {
+  world.service().page = fail(Errc::unreachable, "connection refused");
+  world.lose("prod", {Errc::unreachable, "connection refused", {}});
+  ClusterFacts seen = facts();
+  seen.second_look.silent = {"prod"};
+  EXPECT_EQ(situation_of(seen).users.state, Users::cut_off);
+  EXPECT_EQ(lint(seen, {{"host.reachable"}}).verdict(), LintOutcome::State::found);
+  seen.second_look.sights = {{"mirror", {}, "192.0.2.12", "198.51.100.1"}};
+  EXPECT_EQ(situation_of(seen).users.state, Users::only_this_machine);
+  EXPECT_THAT(situation_of(seen).procedures, IsEmpty());
+  EXPECT_EQ(lint(seen, {{"host.reachable", "service.answers"}}).verdict(),
+            LintOutcome::State::unknown);
+}
+
+TEST_F(RealOutage, WithoutAnyAnswerNothingIsAdvised) {
+  world.service().page = fail(Errc::unreachable, "no route");
+  for (const char* node : {"prod", "mirror", "load"})
+    world.lose(node, {Errc::unreachable, "no route", {}});
+  ClusterFacts seen = facts();
+  seen.second_look.no_node_answers = true;
+  EXPECT_EQ(verdict(situation_of(seen)), "out-of-sight only-if");
+  EXPECT_THAT(situation_of(seen).procedures, IsEmpty());
+  EXPECT_EQ(lint(seen, {}).count(LintOutcome::State::found, LintSeverity::error), 0U);
+}
+
+TEST_F(RealOutage, AHolderOfAPeersDeviceComesBeforeThePromotion) {
+  plant("prod", "r0 role:Primary", "r0 role:Secondary");
+  plant("prod", "/srv/cloud ext4 rw", "/srv/other ext4 rw", "host");
+  tell("mirror", "log\n60.1 mirror kernel: drbd r0/0 drbd0: Held open by multipathd(751)");
+  EXPECT_EQ(verdict(now()), "no-primary safe") << "the log alone may be old";
+  plant("mirror", "quorum:yes", "quorum:yes open:yes");
+  EXPECT_EQ(verdict(now()), "held-open only-if");
+  EXPECT_THAT(now().procedures.at(0).title.english(), HasSubstr("On mirror, make multipathd"));
+  tell("mirror", "holders\nvg0-lv");
+  EXPECT_THAT(now().procedures.at(0).title.english(), HasSubstr("vg0-lv"));
+}
+
+TEST_F(RealOutage, ANewAddressIsNamedFirst) {
+  const LintWorld before = world;
+  cut_off_prod();
+  tell("mirror", "addresses\n127.0.0.1\n10.77.0.12");
+  EXPECT_NE(now().advice.which, outage::Case::new_address);
+  plant("mirror", "1\n10.77.0.12", "1\n10.77.0.57");
+  EXPECT_NE(now().advice.which, outage::Case::new_address) << "it is still connected to load";
+  part("mirror", "load");
+  part("load", "mirror");
+  EXPECT_THAT(now().advice.reasons.at(0).english(), HasSubstr("now has 10.77.0.57"));
+  world = before;
+  for (std::size_t i = 0; i < world.cluster().nodes.size(); ++i)
+    world.cluster().nodes[i].address = fmt::format("10.77.0.1{}", i + 1);
+  plant("load", R"("address":"10.77.0.11")", R"("address":"10.77.0.57")", "k8s");
+  EXPECT_THAT(without_prod({}).advice.reasons.at(0).english(), HasSubstr("prod at 10.77.0.57"));
+  EXPECT_EQ(verdict(now({"prod"})), "failover safe") << "a node that is off has no address";
+  world.cluster().nodes[1].address = "192.0.2.12";
+  EXPECT_EQ(verdict(now()), "failover only-if") << "Kubernetes uses another network";
+}
+
+TEST_F(RealOutage, NothingIsPromotedBesideAPeerThatTheFileLacks) {
+  plant("prod", "r0 role:Primary", "r0 role:Secondary");
+  plant("prod", "/srv/cloud ext4 rw", "/srv/other ext4 rw", "host");
+  plant("prod", "exists -",
+        "exists connection name:r0 peer-node-id:3 conn-name:spare connection:Connected "
+        "role:Primary\nexists -");
+  EXPECT_EQ(now().advice.promotion, outage::Promotion::only_if);
+  EXPECT_THAT(now().advice.reasons.back().english(), HasSubstr("the peer spare"));
+  EXPECT_EQ(lint(facts(), {{"host.unlisted"}}).outcomes.at(0).found.at(0).what, "DRBD: spare");
+  world.service().page = 200;
+  EXPECT_EQ(now().users.state, Users::served);
+}
+
 TEST_F(RealOutage, ASilentPrimaryThatServesUsersIsLeftAlone) {
   world.service().page = 200;
   part("mirror", "prod");
@@ -256,6 +326,7 @@ TEST_F(RealOutage, AnAbortedJournalCountsUntilTheNextMount) {
   world.service().page = 200;
   tell("prod", "log\n60.1 prod kernel: Aborting journal on device drbd0-8.");
   EXPECT_EQ(now().advice.users_served, false);
+  EXPECT_EQ(now().users.state, Users::cut_off);
   plant("prod", "== log\n", "== log\n90.1 prod kernel: EXT4-fs (drbd0): mounted filesystem\n");
   EXPECT_EQ(now().advice.users_served, true);
 }

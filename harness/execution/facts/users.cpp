@@ -1,0 +1,200 @@
+// users: decides how users fare. docs/how-to/outage.md has the cases as a table.
+#include <algorithm>
+
+#include "harness/execution/facts/users_evidence.h"
+#include "harness/foundation/core/addresses.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
+
+namespace ernstfall {
+namespace users_decision {
+namespace {
+
+constexpr int kForbidden = 403;
+constexpr int kServerError = 500;
+
+constexpr std::pair<Msg, Users> kStateOfWhy[] = {
+    {Msg::users_turned_away, Users::only_this_machine},
+    {Msg::users_not_reached, Users::only_this_machine},
+    {Msg::users_locked_out, Users::only_this_machine},
+    {Msg::users_no_login_anywhere, Users::only_this_machine},
+    {Msg::rec_maintenance, Users::maintenance},
+    {Msg::users_expired, Users::certificate_expired},
+    {Msg::end_uploads_fail, Users::uploads_fail},
+    {Msg::end_health_fails, Users::cut_off},
+    {Msg::users_service_fails, Users::cut_off},
+    {Msg::users_no_writes, Users::cut_off},
+    {Msg::rec_off_volume, Users::cut_off},
+    {Msg::users_nobody_answers, Users::unknown},
+    {Msg::users_link_was_down, Users::unknown},
+    {Msg::users_login_refused, Users::unknown},
+    {Msg::users_only_inside, Users::unknown},
+    {Msg::users_maybe_locked_out, Users::unknown},
+    {Msg::users_cannot_ask, Users::unknown},
+    {Msg::users_writes_unproven, Users::unknown},
+    {Msg::users_no_service, Users::unknown},
+    {Msg::end_turned_away, Users::unknown},
+    {Msg::end_client_broke, Users::unknown},
+    {Msg::end_cannot_ask, Users::unknown}};
+
+// Of a failure here that is in doubt.
+class Failure {
+ public:
+  Failure(const Cluster& cluster, const UsersEvidence& evidence)
+      : cluster_(cluster), evidence_(evidence), here_(*evidence.here), others_(evidence.others) {
+    for (const Node& node : cluster.nodes)
+      if (contains(node.addresses(), others_.address)) entry_ = node.name;
+    for (const NodeSight& one : others_.sights) {
+      if (one.sight.is_good()) {
+        (is_inside(one) ? inside_ : outside_).push_back(one.node);
+      } else if (is_failure(one.sight)) {
+        failed_.push_back(one.node);
+        worst_status_ = std::max(worst_status_, one.sight.status);
+      }
+    }
+  }
+
+  Text why() const {
+    for (const NodeSight& one : others_.sights)
+      if (one.sight.meaning == Meaning::maintenance) return Msg::rec_maintenance;
+    // A ban of this machine does not explain an error that others get.
+    if (worst_status_ >= kServerError) return harm();
+    if (is_only_here())
+      return {here_.status > 0 ? Msg::users_turned_away : Msg::users_not_reached,
+              {flaw(), join(others_.served_nodes(), ", ")}};
+    if (is_served_inside() && failed_.empty() && !evidence_.follows_fault)
+      return {Msg::users_only_inside, {flaw(), join(inside_, ", ")}};
+    if (here_.meaning == Meaning::turned_away) return {Msg::end_turned_away, {flaw()}};
+    if (others_.no_node_answers && !evidence_.has_node_off && may_be_ban())
+      return Msg::users_nobody_answers;
+    if (may_be_locked_out()) return {Msg::users_maybe_locked_out, {locked_out()}};
+    if (!is_failure(here_) && failed_.empty() && !evidence_.follows_fault)
+      return {Msg::users_cannot_ask, {flaw()}};
+    return harm();
+  }
+
+ private:
+  static bool is_failure(const Sight& sight) {
+    return (sight.meaning == Meaning::answered || sight.meaning == Meaning::no_answer) &&
+           !sight.is_refused_login();
+  }
+  bool is_refusal() const {
+    return here_.meaning == Meaning::turned_away || here_.status == kForbidden;
+  }
+  bool may_be_ban() const { return here_.status == 0 || is_refusal(); }
+  std::string flaw() const { return elide(here_.flaw, 120); }
+  std::string locked_out() const { return others_.locked_out.begin()->first; }
+
+  // Its request may not take the users' way: it goes to the node itself, to an address that only
+  // the node's name server gives out, or to one that Kubernetes diverts straight to a pod.
+  bool is_inside(const NodeSight& one) const {
+    const bool is_private = is_private_ipv4(one.to_address);
+    return one.from_address == one.to_address || (others_.address.empty() && is_private) ||
+           (cluster_.serves_from_pods() && (is_private || !entry_.empty()));
+  }
+  bool is_served_inside() const {
+    return !inside_.empty() &&
+           (!contains(others_.silent, entry_) || others_.locked_out.contains(entry_));
+  }
+
+  // A node that shares this machine's public address shares its ban, so one good answer is enough.
+  // An error that some get and others do not is that of a service which fails now and then.
+  bool is_only_here() const {
+    if (!outside_.empty()) return may_be_ban() || failed_.empty();
+    return is_served_inside() && (is_refusal() || (may_be_ban() && !others_.locked_out.empty()));
+  }
+
+  // Many routers do not let a node reach their public address, so its silence there proves nothing.
+  bool may_be_locked_out() const {
+    if (!may_be_ban() || others_.locked_out.empty() ||
+        others_.locked_out.size() < others_.silent.size())
+      return false;
+    if (entry_.empty()) return worst_status_ == 0;
+    return others_.locked_out.contains(entry_) && failed_.empty();
+  }
+
+  Text harm() const {
+    const Sight* seen = &here_;
+    for (const NodeSight& one : others_.sights)
+      if (here_.status < kServerError && one.sight.status >= kServerError) seen = &one.sight;
+    const Msg what = seen->asked == AskedFor::upload   ? Msg::end_uploads_fail
+                     : seen->asked == AskedFor::health ? Msg::end_health_fails
+                                                       : Msg::users_service_fails;
+    const Text text(what, {elide(seen->flaw, 120)});
+    return failed_.empty() ? text : Text(Msg::users_also_from, {inner(text), join(failed_, ", ")});
+  }
+
+  const Cluster& cluster_;
+  const UsersEvidence& evidence_;
+  const Sight& here_;
+  const SecondLook& others_;
+  std::string entry_;  // the node that has the service's address, if any
+  Argv outside_;       // these two are served
+  Argv inside_;
+  Argv failed_;
+  int worst_status_ = 0;  // of those
+};
+
+// Empty: users are served, and so is this machine.
+Text why_of(const Cluster& cluster, const UsersEvidence& evidence) {
+  const SecondLook& others = evidence.others;
+  if (!evidence.here)
+    return others.no_node_answers && !evidence.has_node_off ? Msg::users_nobody_answers
+                                                            : Msg::users_no_service;
+  const Sight& here = *evidence.here;
+  if (here.is_in_doubt()) return Failure(cluster, evidence).why();
+  if (here.meaning == Meaning::maintenance) return Msg::rec_maintenance;
+  if (here.meaning == Meaning::certificate_expired) return Msg::users_expired;
+  if (here.is_refused_login()) return {Msg::users_login_refused, {std::to_string(here.status)}};
+  if (others.no_node_answers) return Msg::users_no_login_anywhere;
+  if (others.locked_out.empty()) return {};
+  const auto& [node, peer] = *others.locked_out.begin();
+  return {Msg::users_locked_out, {node, peer}};
+}
+
+}  // namespace
+}  // namespace users_decision
+
+// To an upload, 403 is also what a web server says of a volume that is read-only.
+bool Sight::is_refused_login() const {
+  return needs_login() && meaning == Meaning::answered &&
+         (status == kUnauthorized ||
+          (status == users_decision::kForbidden && asked == AskedFor::files));
+}
+
+bool Sight::is_in_doubt() const {
+  return !is_good() && !is_refused_login() && meaning != Meaning::maintenance &&
+         meaning != Meaning::certificate_expired;
+}
+
+Argv SecondLook::served_nodes() const {
+  Argv names;
+  for (const NodeSight& one : sights)
+    if (one.sight.is_good()) names.push_back(one.node);
+  return names;
+}
+
+bool SecondLook::calls_for_another_try() const {
+  return !no_node_answers && (sights.empty() || !served_nodes().empty());
+}
+
+UsersState users_state(const Cluster& cluster, const UsersEvidence& evidence) {
+  const Text why = users_decision::why_of(cluster, evidence);
+  if (why.empty()) return {Users::served};
+  return {users_named_in(why).value_or(UsersState()).state, why};
+}
+
+std::optional<UsersState> users_named_in(const Text& text) {
+  for (const auto& [why, state] : users_decision::kStateOfWhy)
+    if (text.id == why) return UsersState{state, text};
+  for (const Text& part : text.parts())
+    if (auto named = users_named_in(part)) return named;
+  return std::nullopt;
+}
+
+bool hides_the_service(const Text& text) {
+  const std::optional<UsersState> named = users_named_in(text);
+  return named && !named->are_harmed();
+}
+
+}  // namespace ernstfall

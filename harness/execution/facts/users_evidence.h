@@ -1,0 +1,60 @@
+// users_evidence: what this machine and the nodes have got from the service, and the one decision of
+// what that means for users. Pure; read_users.h asks for it.
+#pragma once
+
+#include <map>
+
+#include "harness/execution/facts/users.h"
+#include "harness/input/cluster/cluster.h"
+#include "probes/http_judgement.h"
+
+namespace ernstfall {
+
+enum class AskedFor : std::uint8_t { first_page, health, files, upload };
+
+// The first of a user's requests that failed at one place.
+struct Sight {
+  std::string flaw = {};  // empty: none failed
+  Meaning meaning = Meaning::answered;
+  int status = 0;  // 0: no answer came
+  AskedFor asked = AskedFor::health;
+
+  bool is_good() const { return flaw.empty(); }
+  bool needs_login() const { return asked >= AskedFor::files; }
+  bool is_refused_login() const;
+  // Whether a node's answer could change what this one means.
+  bool is_in_doubt() const;
+};
+
+struct NodeSight {
+  std::string node;
+  Sight sight = {};
+  std::string from_address = {};  // the two ends of its connection
+  std::string to_address = {};
+};
+
+// What the nodes add after a failure here.
+struct SecondLook {
+  std::vector<NodeSight> sights = {};  // of those that could ask
+  std::string address = {};            // of the service, as this machine has it; empty: it has none
+  Argv silent = {};                    // to this machine
+  bool no_node_answers = false;
+  // By silent node: a peer that its SSH server greets, while it does not greet this machine.
+  std::map<std::string, std::string> locked_out = {};
+
+  Argv served_nodes() const;
+  // The service may have come back, or this machine's link, since the request that failed here.
+  bool calls_for_another_try() const;
+};
+
+struct UsersEvidence {
+  std::optional<Sight> here;  // none: the cluster file has no service
+  SecondLook others = {};
+  bool has_node_off = false;  // by the word of its power control
+  // The same requests worked before a fault of ours, which is then the likelier cause of a failure.
+  bool follows_fault = false;
+};
+
+UsersState users_state(const Cluster& cluster, const UsersEvidence& evidence);
+
+}  // namespace ernstfall
