@@ -41,12 +41,10 @@ HttpRequest request_for(const WebAccess& service, const std::string& url) {
   return request;
 }
 
-// A client would follow a redirect, and a firewall may refuse only what is no browser.
 bool says_nothing(const HttpResponse& answer) {
   const Meaning meaning = meaning_of(answer);
   if (!answer.completed()) return meaning == Meaning::untrusted || meaning == Meaning::not_asked;
-  return meaning == Meaning::turned_away || answer.status / 100 == 3 ||
-         answer.status == kUnauthorized || answer.status == 403;
+  return hides_the_provider(answer.status);
 }
 
 // The discovery document, and then the keys that it names.
@@ -142,6 +140,11 @@ Result<std::unique_ptr<Probe>> make_probe(const ProbeContext& context, const Pro
 
 }  // namespace
 }  // namespace login_provider
+
+// A client would follow a redirect, and a firewall may refuse only what is no browser.
+bool hides_the_provider(int status) {
+  return status / 100 == 3 || contains(std::array{kUnauthorized, 403, kTooManyRequests}, status);
+}
 
 Result<LoginProvider> ask_login_provider(HttpEngine& http, const ServiceConfig& service,
                                          Deadline deadline, const std::stop_token& stop) {

@@ -23,7 +23,12 @@ struct LoginProvider {
   State state = State::unknown;
   HttpRequest asked = {};    // last; the one that failed, unless it works
   std::string trouble = {};  // what came of that; empty if it works
+
+  bool fails_here() const { return state == State::broken || state == State::silent; }
 };
+
+// Whether a failed request says nothing about the provider.
+bool hides_the_provider(int status);
 
 // Finds it as clients do: by WebFinger, by the web client's config.json, or at the service's own
 // discovery document. Errc::unsupported: the service names none.

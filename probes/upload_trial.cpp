@@ -28,12 +28,12 @@ TriedUpload ended(End end, const HttpResponse& last) {
 }
 
 TriedUpload unreadable(const HttpResponse& last, Nanos waited) {
-  return {End::unreadable,
-          last,
-          {Outcome::failed,
-           fmt::format("uploads are acknowledged, but cannot be read after {}: {}",
-                       format_roughly(waited),
-                       last.status == 200 ? "other bytes come back" : status_words(last.status))}};
+  return {
+      End::unreadable,
+      last,
+      {Outcome::failed,
+       fmt::format("they are acknowledged, but cannot be read after {}: {}", format_roughly(waited),
+                   last.status == 200 ? "other bytes come back" : status_words(last.status))}};
 }
 
 }  // namespace

@@ -19,7 +19,8 @@ std::optional<bool> service_answers(const ClusterFacts& facts, const outage::Sta
   const UsersState users = facts.users();
   if (users.state == Users::cut_off) return false;
   if (users.are_served() || facts.service->sight().needs_login() ||
-      users.why.id == Msg::users_only_inside)
+      users.why.id == Msg::users_only_inside || users.state == Users::logins_fail ||
+      users.why.id == Msg::users_provider_unseen)
     return true;
   const Member* const primary = state.find(facts.primary());
   if (primary != nullptr && primary->service == outage::Service::stopped) return false;

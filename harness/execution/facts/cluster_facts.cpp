@@ -129,7 +129,13 @@ Sight ServiceFacts::sight() const {
 UsersState ClusterFacts::users() const {
   return users_state(cluster, {.here = service ? std::optional(service->sight()) : std::nullopt,
                                .others = second_look,
-                               .has_node_off = !switched_off.empty()});
+                               .has_node_off = !switched_off.empty(),
+                               .logins = logins()});
+}
+
+std::optional<LoginEvidence> ClusterFacts::logins() const {
+  if (!service || !service->provider) return std::nullopt;
+  return LoginEvidence{*service->provider, provider_sights};
 }
 
 // DRBD's connection alone proves only that the node's kernel runs.

@@ -87,6 +87,7 @@ struct ClusterFacts {
   std::optional<ServiceFacts> service = {};  // as seen from this machine
   NodeFacts entry = {};                      // entry.sh, on the separate_entry_point()
   SecondLook second_look = {};               // empty unless the service or a node failed from here
+  std::vector<NodeSight> provider_sights = {};  // likewise, of the login provider
   UpgradeTarget target = {};
   Argv switched_off = {};  // silent nodes, by the word of their power control
   // By node: whether its power control has told its state. Errc::cancelled: nobody waited for it.
@@ -105,6 +106,7 @@ struct ClusterFacts {
   const K8sFacts* k8s_that_answers() const;
   Result<UserPath> path() const;  // with what else each node runs
   UsersState users() const;       // by the service's answers; the advice adds what DRBD proves
+  std::optional<LoginEvidence> logins() const;  // none: no provider is known
   // The node is silent, but others see that it runs.
   bool is_locked_out_of(const std::string& node) const;
 };

@@ -183,10 +183,14 @@ class Reader {
       if (host.is_silent() && is_missed_answer(host.whole.error())) silent.push_back(host.node);
     const auto here = facts_.service ? std::optional(facts_.service->sight()) : std::nullopt;
     const bool is_in_doubt = here && here->is_in_doubt();
+    const Nanos timeout = dead_.empty() ? cluster_.scaled(kAskServiceMax) : kAskAgainInOutageMax;
+    if (const auto logins = facts_.logins())
+      facts_.provider_sights =
+          ask_provider_from_nodes(nodes_, logins->provider, timeout, silent, stop_).sights;
     if (!is_in_doubt && silent.empty()) return;
     UserNeeds needs = reading_needs(cluster_);
     needs.first_page = needs.health;
-    needs.timeout = dead_.empty() ? cluster_.scaled(kAskServiceMax) : kAskAgainInOutageMax;
+    needs.timeout = timeout;
     facts_.second_look = take_second_look(nodes_, here, needs, false, silent, stop_);
     if (is_in_doubt && !facts_.second_look.served_nodes().empty()) ask_service(needs.timeout);
   }

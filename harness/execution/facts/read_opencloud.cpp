@@ -1,6 +1,10 @@
 // read_opencloud: what the test user's login does not show: the login provider, and stuck uploads.
+#include <nlohmann/json.hpp>
+
 #include "harness/execution/facts/read_facts.h"
+#include "harness/execution/facts/read_users.h"
 #include "harness/execution/facts/try_an_upload.h"
+#include "harness/foundation/core/json.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/threads.h"
 #include "probes/service_folder.h"
@@ -48,6 +52,21 @@ Result<Argv> stuck_folders(HttpEngine& http, const ServiceFacts& facts, Deadline
 }
 
 }  // namespace
+
+Result<LoginEvidence> look_at_logins(const NodeSet& nodes, const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
+  if (!cluster.has_web_service()) return fail(Errc::unsupported, "it is no web service");
+  const Nanos timeout = patient_timeout(cluster) / 2;
+  ERNSTFALL_TRY(const auto http, nodes.world().http(RunClock{}));
+  HttpRequest status = service_request(*cluster.service, "status.php");
+  status.timeout = timeout;
+  ERNSTFALL_TRY(const HttpResponse page, http->perform(std::move(status), stop));
+  if (text_of(Json::parse(page.body, nullptr, false), "productname") != kOpenCloudProduct)
+    return fail(Errc::unsupported, "the service is no OpenCloud");
+  ERNSTFALL_TRY(const LoginProvider provider,
+                ask_login_provider(*http, *cluster.service, Deadline::after(timeout), stop));
+  return ask_provider_from_nodes(nodes, provider, timeout, {}, stop);
+}
 
 void read_opencloud(ServiceFacts& facts, HttpEngine& http, Deadline deadline,
                     const std::stop_token& stop) {

@@ -6,6 +6,7 @@
 #include "harness/foundation/lang/messages.h"
 #include "probes/client_engine.h"
 #include "probes/service_request.h"
+#include "probes/upload_trial.h"
 
 namespace ernstfall {
 namespace user_reader {
@@ -22,6 +23,7 @@ auto good_unless(bool (*is_bad)(int status)) {
   };
 }
 
+// For the nodes, which only have to show whether such requests get through.
 Status add_upload(const ServiceConfig& service, const std::string& run_id,
                   std::vector<UserRequest>& all) {
   const std::string folder = run_folder(run_id) + "/";
@@ -38,6 +40,22 @@ Status add_upload(const ServiceConfig& service, const std::string& run_id,
                    return judge_known_file(response, run_id.size(), sha256_hex(run_id));
                  }});
   return {};
+}
+
+Result<Sight> upload_and_read(HttpEngine& http, const Cluster& cluster, const UserNeeds& needs,
+                              const std::stop_token& stop) {
+  ERNSTFALL_TRY(HttpRequest folder,
+                webdav_request(*cluster.service, "GET", run_folder(needs.upload_of_run) + "/"));
+  folder.timeout = needs.timeout;
+  UploadTrial trial([&](HttpRequest request) { return http.perform(std::move(request), stop); },
+                    folder, cluster.scaled(kReadableMax));
+  ERNSTFALL_TRY(const TriedUpload tried, trial.run(stop));
+  if (tried.last.curl_error == kClientBroke) return fail(Errc::unsupported, "{}", tried.last.error);
+  if (tried.end == TriedUpload::End::unreadable)
+    return Sight{tried.judgement.detail, Meaning::answered, tried.last.status, AskedFor::upload,
+                 true};
+  const auto judge = [&tried](const HttpResponse&) { return tried.judgement; };
+  return UserRequest{AskedFor::upload, folder, judge}.sight_of(tried.last);
 }
 
 // The health page need not be the one that tells of maintenance.
@@ -104,6 +122,8 @@ Result<Sight> ask_from_here(const NodeSet& nodes, const UserNeeds& needs,
   ERNSTFALL_TRY(const auto requests, user_requests(*nodes.cluster().service, needs));
   ERNSTFALL_TRY(const auto http, nodes.world().http(RunClock{}));
   for (const UserRequest& one : requests) {
+    if (one.asked == AskedFor::upload)
+      return user_reader::upload_and_read(*http, nodes.cluster(), needs, stop);
     ERNSTFALL_TRY(const HttpResponse response, http->perform(one.request, stop));
     if (response.curl_error == kClientBroke) return fail(Errc::unsupported, "{}", response.error);
     if (Sight sight = one.sight_of(response); !sight.is_good()) return sight;

@@ -38,6 +38,13 @@ SecondLook take_second_look(const NodeSet& nodes, const std::optional<Sight>& he
                             const UserNeeds& needs, bool has_logged_in, const Argv& known_silent,
                             const std::stop_token& stop);
 
+// Asks them for what failed here, if anything did.
+LoginEvidence ask_provider_from_nodes(const NodeSet& nodes, const LoginProvider& provider,
+                                      Nanos timeout, const Argv& known_silent,
+                                      const std::stop_token& stop);
+// read_opencloud.cpp: from here, and then from the nodes. Errc::unsupported: there is no provider.
+Result<LoginEvidence> look_at_logins(const NodeSet& nodes, const std::stop_token& stop);
+
 struct UsersSeen {
   UsersState users;
   Sight here = {};

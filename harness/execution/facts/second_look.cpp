@@ -104,6 +104,23 @@ class Looker {
     return look_;
   }
 
+  std::vector<NodeSight> ask_provider(const HttpRequest& request, const Argv& known_silent) {
+    look_.address = request.resolve_address;
+    const auto judge = [](const HttpResponse& answer) -> Judgement {
+      if (answer.status == 200 && !trim(answer.body).starts_with('{'))
+        return {Outcome::failed, "another page"};
+      return judge_page(answer, "");
+    };
+    Argv names = pluck(cluster_.nodes, &Node::name);
+    std::erase_if(names, [&](const std::string& name) { return contains(known_silent, name); });
+    for (const Told& one : in_parallel(names, [&](const std::string& name) {
+           return ask(name, {{AskedFor::first_page, request, judge}});
+         }))
+      if (one.sight && !hides_the_provider(one.sight->sight.status))
+        look_.sights.push_back(*one.sight);
+    return look_.sights;
+  }
+
  private:
   std::string service_address() const {
     const ServiceConfig& service = *cluster_.service;
@@ -119,6 +136,13 @@ class Looker {
   Told ask_service(const std::string& node, const std::optional<UserNeeds>& needs) const {
     std::vector<UserRequest> requests;
     if (needs) requests = user_requests(*cluster_.service, *needs).value_or(requests);
+    Told told = ask(node, requests);
+    // The pages before it were served, and the test user's trouble is not that of other users.
+    if (told.sight && told.sight->sight.is_refused_login() && needs->health) told.sight->sight = {};
+    return told;
+  }
+
+  Told ask(const std::string& node, const std::vector<UserRequest>& requests) const {
     Argv calls;
     Nanos takes{};
     for (const UserRequest& one : requests) {
@@ -132,8 +156,6 @@ class Looker {
       told.sight = sight_in(told.said, i, requests[i]);
       if (!told.sight || !told.sight->sight.is_good()) break;
     }
-    // The pages before it were served, and the test user's trouble is not that of other users.
-    if (told.sight && told.sight->sight.is_refused_login() && needs->health) told.sight->sight = {};
     return told;
   }
 
@@ -182,6 +204,20 @@ std::optional<UserNeeds> needs_of_nodes(const Cluster& cluster, const std::optio
 
 }  // namespace
 }  // namespace second_look
+
+LoginEvidence ask_provider_from_nodes(const NodeSet& nodes, const LoginProvider& provider,
+                                      Nanos timeout, const Argv& known_silent,
+                                      const std::stop_token& stop) {
+  LoginEvidence evidence{provider};
+  if (!provider.fails_here()) return evidence;
+  HttpRequest request = provider.asked;
+  request.timeout = timeout;
+  evidence.sights = second_look::Looker(nodes, stop).ask_provider(request, known_silent);
+  // A provider elsewhere seldom has its certificate from the service's own CA.
+  if (evidence.sights.empty() && !std::exchange(request.ca_file, {}).empty())
+    evidence.sights = second_look::Looker(nodes, stop).ask_provider(request, known_silent);
+  return evidence;
+}
 
 SecondLook take_second_look(const NodeSet& nodes, const std::optional<Sight>& here,
                             const UserNeeds& needs, bool has_logged_in, const Argv& known_silent,

@@ -20,7 +20,9 @@ constexpr std::pair<Msg, Users> kStateOfWhy[] = {
     {Msg::users_no_login_anywhere, Users::only_this_machine},
     {Msg::rec_maintenance, Users::maintenance},
     {Msg::users_expired, Users::certificate_expired},
+    {Msg::users_logins_fail, Users::logins_fail},
     {Msg::end_uploads_fail, Users::uploads_fail},
+    {Msg::uploads_unreadable, Users::uploads_fail},
     {Msg::end_health_fails, Users::cut_off},
     {Msg::users_service_fails, Users::cut_off},
     {Msg::users_no_writes, Users::cut_off},
@@ -31,6 +33,7 @@ constexpr std::pair<Msg, Users> kStateOfWhy[] = {
     {Msg::users_only_inside, Users::unknown},
     {Msg::users_maybe_locked_out, Users::unknown},
     {Msg::users_cannot_ask, Users::unknown},
+    {Msg::users_provider_unseen, Users::unknown},
     {Msg::users_writes_unproven, Users::unknown},
     {Msg::users_no_service, Users::unknown},
     {Msg::end_turned_away, Users::unknown},
@@ -145,9 +148,12 @@ Text why_of(const Cluster& cluster, const UsersEvidence& evidence) {
   if (here.is_in_doubt()) return Failure(cluster, evidence).why();
   if (here.meaning == Meaning::maintenance) return Msg::rec_maintenance;
   if (here.meaning == Meaning::certificate_expired) return Msg::users_expired;
+  if (here.is_unreadable) return {Msg::end_uploads_fail, {here.flaw}};
+  const UsersState logins = evidence.logins ? logins_state(*evidence.logins) : UsersState();
+  if (logins.are_harmed()) return logins.why;
   if (here.is_refused_login()) return {Msg::users_login_refused, {std::to_string(here.status)}};
   if (others.no_node_answers) return Msg::users_no_login_anywhere;
-  if (others.locked_out.empty()) return {};
+  if (others.locked_out.empty()) return logins.why;
   const auto& [node, peer] = *others.locked_out.begin();
   return {Msg::users_locked_out, {node, peer}};
 }
@@ -163,7 +169,7 @@ bool Sight::is_refused_login() const {
 }
 
 bool Sight::is_in_doubt() const {
-  return !is_good() && !is_refused_login() && meaning != Meaning::maintenance &&
+  return !is_good() && !is_refused_login() && !is_unreadable && meaning != Meaning::maintenance &&
          meaning != Meaning::certificate_expired;
 }
 
@@ -176,6 +182,20 @@ Argv SecondLook::served_nodes() const {
 
 bool SecondLook::calls_for_another_try() const {
   return !no_node_answers && (sights.empty() || !served_nodes().empty());
+}
+
+UsersState logins_state(const LoginEvidence& evidence) {
+  const LoginProvider& provider = evidence.provider;
+  const auto is_good = [](const NodeSight& one) { return one.sight.is_good(); };
+  if (!provider.fails_here() || std::ranges::any_of(evidence.sights, is_good))
+    return {Users::served};
+  const std::vector<TextValue> seen{provider.issuer, elide(provider.trouble, 120)};
+  if (evidence.sights.empty() && provider.state == LoginProvider::State::silent)
+    return {Users::unknown, {Msg::users_provider_unseen, seen}};
+  const Text why(Msg::users_logins_fail, seen);
+  const std::string nodes = join(pluck(evidence.sights, &NodeSight::node), ", ");
+  return {Users::logins_fail,
+          nodes.empty() ? why : Text(Msg::users_also_from, {inner(why), nodes})};
 }
 
 UsersState users_state(const Cluster& cluster, const UsersEvidence& evidence) {

@@ -7,6 +7,7 @@
 #include "harness/execution/facts/users.h"
 #include "harness/input/cluster/cluster.h"
 #include "probes/http_judgement.h"
+#include "probes/login_provider.h"
 
 namespace ernstfall {
 
@@ -18,6 +19,7 @@ struct Sight {
   Meaning meaning = Meaning::answered;
   int status = 0;  // 0: no answer came
   AskedFor asked = AskedFor::health;
+  bool is_unreadable = false;  // uploads were acknowledged, and waited for in vain
 
   bool is_good() const { return flaw.empty(); }
   bool needs_login() const { return asked >= AskedFor::files; }
@@ -47,12 +49,20 @@ struct SecondLook {
   bool calls_for_another_try() const;
 };
 
+struct LoginEvidence {
+  LoginProvider provider;              // as seen from here
+  std::vector<NodeSight> sights = {};  // of the request that failed here
+};
+// Unknown only if the provider is silent here and no node could ask it.
+UsersState logins_state(const LoginEvidence& evidence);
+
 struct UsersEvidence {
   std::optional<Sight> here;  // none: the cluster file has no service
   SecondLook others = {};
   bool has_node_off = false;  // by the word of its power control
   // The same requests worked before a fault of ours, which is then the likelier cause of a failure.
   bool follows_fault = false;
+  std::optional<LoginEvidence> logins = {};  // none: the service names no provider
 };
 
 UsersState users_state(const Cluster& cluster, const UsersEvidence& evidence);

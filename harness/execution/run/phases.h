@@ -67,7 +67,8 @@ void collect(RunContext& run);
 Status close_run(RunContext& run);
 void retire_journal(RunContext& run);  // unless the run owes something
 
-// logins.cpp: adds the probe of the login provider to `run.fitted`, if the service names one.
-void watch_login_provider(RunContext& run);
+// logins.cpp: whether the service has a login provider that answers here. Fails if nobody can log in.
+Result<bool> can_watch_logins(RunContext& run);
+ProbeSpec login_probe(const RunContext& run);  // for the fitted scenario
 
 }  // namespace ernstfall

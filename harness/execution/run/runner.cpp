@@ -1,6 +1,7 @@
 // runner: one run, from top to bottom. phases.h names the file of each phase.
 #include "harness/execution/run/runner.h"
 
+#include "harness/execution/facts/try_an_upload.h"
 #include "harness/execution/run/guards/bad_moment.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/phases.h"
@@ -11,6 +12,7 @@
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/stored.h"
+#include "probes/service_request.h"
 
 namespace ernstfall {
 namespace {
@@ -138,6 +140,18 @@ tl::unexpected<Error> with_users_state(const Error& error, const NodeSet& nodes,
   return fail_with(error.code, clauses(why, to_string(error)));
 }
 
+// A probe gives up its first upload too soon to tell a slow service from a broken one.
+tl::unexpected<Error> with_uploads_state(const Error& error, RunContext& run) {
+  const auto named = with_users_state(error, run.nodes, run.stop);
+  const auto& service = run.cluster.service;
+  if (users_named_in(message_of(named.value())) || error.code != Errc::unreachable || !service ||
+      !service->can_store() || !error.where.starts_with(webdav_url(*service, "")))
+    return named;
+  const UsersState uploads = try_an_upload(run.cluster, run.nodes.world(), run.stop);
+  return uploads.are_harmed() ? fail_with(error.code, clauses(uploads.why, to_string(error)))
+                              : named;
+}
+
 Result<RunOutcome> go_through_phases(RunContext& run) {
   ERNSTFALL_CHECK(open_run(run));
   run.progress.folder(run.folder.string());
@@ -150,7 +164,7 @@ Result<RunOutcome> go_through_phases(RunContext& run) {
   if (const Status prepared = prepare_run(run); !prepared) {
     abandon_run(run, prepared.error());
     if (run.stopped()) return fail(Errc::cancelled, "stopped before a fault was made");
-    return with_users_state(prepared.error(), run.nodes, run.stop);
+    return with_uploads_state(prepared.error(), run);
   }
   if (hold_baseline(run)) {
     inject_faults(run);

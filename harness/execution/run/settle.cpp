@@ -235,11 +235,6 @@ void serve_users(RunContext& run) {
           run.cluster.scaled(run.scenario.settle_max) &&
       !run.wait_until_stable(run.within(kStableAfterStopMax + run.scenario.stable), {}))
     trouble = run.board->service_trouble(run.clock.now(), 0);
-  // The repair steps are the service's, and the provider may be none of its parts.
-  const auto can_log_in = [&run] { return run.board->login_trouble().empty(); };
-  if (trouble.empty() &&
-      !poll_until(run.within(kStableAfterReturnMax), kLookPeriod, {}, can_log_in))
-    trouble = run.board->login_trouble();
   if (trouble.empty())
     call_off_emergency(*run.journal, run.options.on_emergency);
   else

@@ -108,12 +108,13 @@ Status note_what_works(RunContext& run) {
 }
 
 Status start_traffic(RunContext& run) {
+  ERNSTFALL_TRY(const bool watches_logins, can_watch_logins(run));
   if (may_leave_files(run))
     ERNSTFALL_CHECK(
         run.journal->record("files-planned", {{"canary_paths", canary_paths(run.scenario)}}));
   ERNSTFALL_TRY(run.fitted, fit_rates(run.nodes, run.scenario, run.id(), *run.board, run.source,
                                       run.stop, run.say));
-  watch_login_provider(run);
+  if (watches_logins) run.fitted.probes.push_back(login_probe(run));
   ERNSTFALL_TRY(run.traffic,
                 Traffic::start(run.nodes, run.fitted, run.id(), *run.board, run.stop, run.say));
   run.traffic_began_at = run.clock.now();

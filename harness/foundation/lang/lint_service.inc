@@ -14,7 +14,6 @@ MESSAGE(lint_provider_why, "The login provider fails, and users who are logged i
 MESSAGE(lint_stuck, "test uploads have never become readable", "Test-Uploads sind nie lesbar geworden")
 MESSAGE(lint_stuck_why, "OpenCloud acknowledged the files in this folder of the test user, and has processed none. New uploads may fare the same; `check` tries none, a nightly run does. Restart OpenCloud, and delete the folder once uploads work.",
         "OpenCloud hat die Dateien in diesem Ordner des Testbenutzers bestätigt und keine verarbeitet. Neuen Uploads kann es ebenso gehen; `check` versucht keinen, ein Nachtlauf schon. OpenCloud neu starten und den Ordner löschen, sobald Uploads wieder gehen.")
-MESSAGE(uploads_unreadable, "uploads are acknowledged, but cannot be read after {0} (HTTP {1})", "Uploads werden bestätigt, sind aber nach {0} nicht lesbar (HTTP {1})")
 MESSAGE(lint_maintenance, "the service is in maintenance mode", "der Dienst ist im Wartungsmodus")
 MESSAGE(lint_maintenance_why, "Someone is working on it, or forgot to turn the mode off.", "Jemand arbeitet daran oder hat vergessen, ihn zu beenden.")
 MESSAGE(lint_certificate, "the service's certificate is about to expire", "das Zertifikat des Dienstes läuft bald ab")

@@ -15,3 +15,6 @@ MESSAGE(users_maybe_locked_out, "this machine gets no answer from the service, b
 MESSAGE(users_cannot_ask, "this machine cannot ask the service ({0})", "dieser Rechner kann den Dienst nicht fragen ({0})")
 MESSAGE(users_writes_unproven, "the service answers, but nothing shows that its volume takes writes", "der Dienst antwortet, aber nichts zeigt, dass sein Volume Daten annimmt")
 MESSAGE(users_no_service, "the cluster file names no service", "die Cluster-Datei nennt keinen Dienst")
+MESSAGE(users_logins_fail, "nobody can log in: the login provider {0} fails ({1})", "niemand kann sich anmelden: Der Anmeldedienst {0} ist gestört ({1})")
+MESSAGE(users_provider_unseen, "the login provider {0} does not answer this machine ({1}), and no node could ask it", "der Anmeldedienst {0} antwortet diesem Rechner nicht ({1}), und kein Knoten konnte ihn fragen")
+MESSAGE(uploads_unreadable, "uploads are acknowledged, but cannot be read after {0} (HTTP {1})", "Uploads werden bestätigt, sind aber nach {0} nicht lesbar (HTTP {1})")

@@ -4,6 +4,7 @@
 #include "harness/analysis/table/load.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/execution/facts/read_facts.h"
+#include "harness/execution/facts/read_users.h"
 #include "harness/execution/facts/try_an_upload.h"
 #include "harness/foundation/core/lists.h"
 #include "reports/render.h"
@@ -23,7 +24,7 @@ using Answer = mocks::HttpServer::Answer;
 constexpr const char* kQuietFault = R"(
 baseline: 10s
 stable: 5s
-faults: [{fault: net.delay, on: mirror, hold: 150s, with: {delay: 5ms}}]
+faults: [{fault: drbd.disconnect, on: mirror, hold: 150s}]
 probes: [{probe: webdav.write}, {probe: http.get}]
 load: [{load: ledger.webdav}]
 expect: {rto_max: 10s}
@@ -103,7 +104,13 @@ TEST(TryAnUpload, BlamesTheServiceOnlyForWhatUsersWouldMeet) {
       {[](Simulation& s) { cloud(s).corrupt_every(1); }, Users::uploads_fail},
       {[](Simulation& s) { answer_with(s, "POST", {503}); }, Users::uploads_fail},
       {[](Simulation& s) { cloud(s).set_processing("served-", 8); }, Users::served},
-      {[](Simulation& s) { cloud(s).fail_every(3); }, Users::served},
+      {[](Simulation& s) {
+         s.model.in_front = [failures = 1](const Write& request) mutable {
+           return request.method == "POST" && failures-- > 0 ? std::optional(Answer{500})
+                                                             : std::nullopt;
+         };
+       },
+       Users::served},
       {[](Simulation& s) { cloud(s).set_booting(true); }, Users::unknown},
       {[](Simulation& s) { answer_with(s, "POST", {403}); }, Users::unknown},
       {[](Simulation& s) { answer_with(s, "GET", {429}); }, Users::unknown},
@@ -123,14 +130,26 @@ TEST(UnreadableUploads, EndTheBaselineWithinAMinute) {
     Simulation simulation;
     cloud(simulation).set_processes_uploads(false);
     const SteadyTime began = steady_now();
-    const RunReport report = simulation.run(simulation.scenario("kill-service")).value();
+    const RunReport report = simulation.run(simulation.scenario("quiet", kQuietFault)).value();
     EXPECT_THAT(report.faults, IsEmpty());
+    EXPECT_EQ(users_named_in(report.aborted).value().state, Users::uploads_fail);
     EXPECT_THAT(report.aborted.english(), HasSubstr("acknowledged, but cannot be read"));
     EXPECT_LE(simulation.phases.at("collect") - began, 70s);
     EXPECT_LE(steady_now() - began, 100s);
     EXPECT_THAT(true_screen(simulation),
                 AllOf(HasSubstr("uploads unreadable"), Not(HasSubstr("not at all"))));
     EXPECT_THAT(stuck_folders(simulation), testing::ElementsAre("ernstfall-evidence"));
+  });
+}
+
+TEST(UnreadableUploads, AreNamedIfAProbeCannotEvenReadItsKnownFile) {
+  in_simulated_time(1, [] {
+    Simulation simulation;
+    cloud(simulation).set_processes_uploads(false);
+    const SteadyTime began = steady_now();
+    EXPECT_FALSE(simulation.run(simulation.scenario("kill-service")));
+    EXPECT_THAT(simulation.refusal, HasSubstr("acknowledged, but cannot be read"));
+    EXPECT_LE(steady_now() - began, 70s);
   });
 }
 
@@ -224,8 +243,8 @@ TEST(LoginProviderInARun, ThatIsDownAlreadyGetsNoFault) {
     Simulation simulation;
     const bool is_up = false;
     add_provider(simulation, is_up);
-    const auto report = simulation.run(simulation.scenario("kill-service"));
-    EXPECT_THAT(report ? report->aborted.english() : simulation.refusal, HasSubstr("HTTP 503"));
+    EXPECT_FALSE(simulation.run(simulation.scenario("kill-service")));
+    EXPECT_THAT(simulation.refusal, AllOf(HasSubstr("nobody can log in"), HasSubstr("HTTP 503")));
     EXPECT_THAT(simulation.model.outages, IsEmpty());
   });
 }
@@ -238,7 +257,30 @@ TEST(LoginProviderInARun, ThatStaysDownReachesTheOwnerAndRestartsNothing) {
     simulation.at("hold", 10s, [&] { is_up = false; });
     const RunReport report = simulation.run(simulation.scenario("quiet", kQuietFault)).value();
     EXPECT_THAT(report.aftermath.repairs, IsEmpty());
-    EXPECT_THAT(report.aftermath.emergency.english(), HasSubstr("HTTP 503"));
+    EXPECT_THAT(report.aftermath.emergency.english(), HasSubstr("nobody can log in"));
+    EXPECT_FALSE(simulation.heal(simulation.last_run).map(&HealReport::clean) == true);
+  });
+}
+
+TEST(LoginProviderInARun, ThatFailsOnlyThisMachineIsNoOutage) {
+  in_simulated_time(1, [] {
+    Simulation simulation;
+    const bool is_up = true;
+    add_provider(simulation, is_up);
+    // The simulation numbers only this machine's connections.
+    simulation.model.in_front = [others = simulation.model.in_front](const Write& request) {
+      const bool is_ours = request.connection != 0;
+      return is_ours && request.target.starts_with("/realms/")
+                 ? std::optional(Answer{.fault = Answer::Fault::close})
+                 : others(request);
+    };
+    const auto nodes = NodeSet::open(simulation.cluster, simulation.world).value();
+    const LoginEvidence seen = look_at_logins(*nodes, {}).value();
+    EXPECT_EQ(seen.provider.state, LoginProvider::State::silent);
+    EXPECT_EQ(logins_state(seen).state, Users::served);
+    EXPECT_EQ(logins_state({seen.provider}).state, Users::unknown) << "if no node can ask";
+    EXPECT_EQ(simulation.run(simulation.scenario("kill-service")).value().verdict,
+              RunVerdict::pass);
   });
 }
 

@@ -31,9 +31,9 @@ class Fate {
 
   Night next() {
     is_quiet_ = is_quiet_ ? !one_of(12) : one_of(25);
-    for (const auto trouble : {&Night::is_outage, &Night::loses_files, &Night::secret_has_expired,
-                               &Night::is_banned, &Night::link_is_dead, &Night::disk_is_full,
-                               &Night::phone_fails, &Night::phone_fails})
+    for (const auto trouble :
+         {&Night::is_outage, &Night::loses_files, &Night::secret_has_expired, &Night::is_banned,
+          &Night::link_is_dead, &Night::disk_is_full, &Night::phone_fails, &Night::phone_fails})
       last_.*trouble = !is_quiet_ && (last_.*trouble ? one_of(2) : one_of(12));
     Night night = last_;
     night.is_killed = !is_quiet_ && !night.is_untested() && one_of(15);
@@ -113,10 +113,10 @@ class Year : public Simulation {
 };
 
 std::string story_of(const Night& night) {
-  std::string story = fmt::format(
-      "outage {}, loss {}, secret {}, ban {}, link {}, disk {}, killed {}, phone {}\n",
-      night.is_outage, night.loses_files, night.secret_has_expired, night.is_banned,
-      night.link_is_dead, night.disk_is_full, night.is_killed, night.phone_fails);
+  std::string story =
+      fmt::format("outage {}, loss {}, secret {}, ban {}, link {}, disk {}, killed {}, phone {}\n",
+                  night.is_outage, night.loses_files, night.secret_has_expired, night.is_banned,
+                  night.link_is_dead, night.disk_is_full, night.is_killed, night.phone_fails);
   for (const auto& message : night.messages) story += message.title + "\n" + message.text;
   return story;
 }

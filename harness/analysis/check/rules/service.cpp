@@ -42,7 +42,9 @@ void judge_login_provider(const ServiceFacts& service, Look& look) {
   const auto provider = look.need(service.provider);
   if (!provider || provider->state == LoginProvider::State::works) return;
   const std::string seen = provider->issuer + ": " + provider->trouble;
-  if (provider->state != LoginProvider::State::broken) return look.unknown(seen);
+  const LoginEvidence evidence{*provider, look.facts.provider_sights};
+  if (!logins_state(evidence).are_harmed())
+    return look.unknown(evidence.sights.empty() ? seen : seen + "; a node gets its answer");
   look.about(provider->issuer).found(seen, "curl -v " + shell_quote_word(provider->asked.url));
 }
 

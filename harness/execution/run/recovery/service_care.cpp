@@ -32,6 +32,14 @@ bool may_be_repaired(const Text& trouble) {
   return state == Users::cut_off || state == Users::uploads_fail;
 }
 
+// What no request of the test user shows.
+Text hidden_trouble(const NodeSet& nodes, const std::stop_token& stop) {
+  // A service on an empty folder may answer, and even take uploads.
+  if (Text off = off_volume_now(nodes, stop); !off.empty()) return off;
+  const UsersState logins = look_at_logins(nodes, stop).map(logins_state).value_or(UsersState());
+  return logins.are_harmed() ? logins.why : Text();
+}
+
 }  // namespace
 
 UserNeeds needs_of(ServiceProof wanted, const std::string& run_id, const Cluster& cluster) {
@@ -48,7 +56,8 @@ ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, Serv
   const auto works = [&](ServiceProof one) {
     const UserNeeds needs = needs_of(one, run_id, cluster);
     const Result<Sight> first = ask_from_here(nodes, needs, stop);
-    if (first && (first->is_good() || first->is_refused_login())) return first->is_good();
+    if (first && (first->is_good() || first->is_refused_login() || first->is_unreadable))
+      return first->is_good();
     return ask_from_here(nodes, needs, stop).map(&Sight::is_good) == true;
   };
   return {wanted.health && works({true, false}), wanted.uploads && works({false, true})};
@@ -93,11 +102,12 @@ Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& st
   for (int asked = 1;; ++asked) {
     const Result<Sight> here = ask_from_here(nodes_, needs, stop);
     const bool fails = here && !here->is_good();
-    // A service on an empty folder may answer, and even take uploads.
     Text trouble = !here   ? why_not_asked(here.error())
                    : fails ? users_state(cluster, {.here = *here, .follows_fault = true}).why
-                           : off_volume_now(nodes_, stop);
+                           : hidden_trouble(nodes_, stop);
     if (trouble.empty()) return {};
+    // That verdict already rests on many requests.
+    if (fails && here->is_unreadable) asked = std::max(asked, kLeastRequests);
     if (asked >= kLeastRequests && rescue_pods(stop)) deadline = Deadline::after(grace());
     if (asked >= kLeastRequests && deadline.expired()) {
       if (fails) trouble = ask_nodes_too(needs, *here, stop);
@@ -123,7 +133,7 @@ Text ServiceCare::ask_nodes_too(const UserNeeds& needs, const Sight& here,
   const UsersSeen seen = look_at_users(nodes_, needs, LookWhen::after_fault, stop, here);
   if (seen.is_turned_away() && on_turned_away_) on_turned_away_(seen.here);
   if (!seen.users.are_served()) return seen.users.why;
-  const Text off = off_volume_now(nodes_, stop);
+  const Text off = hidden_trouble(nodes_, stop);
   return off.empty() && seen.is_turned_away() ? seen.users.why : off;
 }
 

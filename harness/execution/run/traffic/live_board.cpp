@@ -102,14 +102,6 @@ bool LiveBoard::uploads_are_unreadable() const {
   return !unreadable_uploads_.empty();
 }
 
-Text LiveBoard::login_trouble() const {
-  const std::lock_guard lock(mutex_);
-  for (const auto& [id, view] : views_)
-    if (view.is_login_provider() && view.bad_since)
-      return {Msg::rec_failing, {view.source.name, view.last_detail}};
-  return {};
-}
-
 void LiveBoard::keep_answers(Nanos window) {
   const std::lock_guard lock(mutex_);
   keep_ = window;
@@ -187,8 +179,7 @@ std::vector<SourceView> LiveBoard::views() const {
 
 Text LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
   const std::lock_guard lock(mutex_);
-  if (!unreadable_uploads_.empty())
-    return {Msg::rec_failing, {std::string(kUploadTrials), unreadable_uploads_}};
+  if (!unreadable_uploads_.empty()) return {Msg::end_uploads_fail, {unreadable_uploads_}};
   bool any = false;
   for (const auto& [id, view] : views_) {
     if (!view.is_service()) continue;

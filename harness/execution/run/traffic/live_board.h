@@ -78,8 +78,6 @@ class LiveBoard final : public HistoryWriter {
   bool uploads_are_unreadable() const;
   // The service has answered well only since the latest trial began, so it may not process uploads.
   bool awaits_upload_trial() const;
-  // Why the login provider's probe fails now; empty if it does not.
-  Text login_trouble() const;
   Tally tally() const;
   // Returns at the ledger's next acknowledgement, or at the deadline.
   void wait_for_acknowledgement(Deadline deadline, const std::stop_token& stop);

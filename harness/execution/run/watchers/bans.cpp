@@ -17,8 +17,8 @@ bool may_be_banned(const RunContext& run) {
   constexpr int kForbidden = 403;
   const TimeNs before = run.clock.now() - run.cluster.scaled(kFailingBeforeSecondLook).count();
   return std::ranges::any_of(run.board->views(), [&](const SourceView& view) {
-    return view.is_service() && view.bad_since && *view.bad_since < before &&
-           (!run.holds_faults || view.last_code == kForbidden);
+    return view.is_service() && !view.is_login_provider() && view.bad_since &&
+           *view.bad_since < before && (!run.holds_faults || view.last_code == kForbidden);
   });
 }
 

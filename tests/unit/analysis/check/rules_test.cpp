@@ -250,6 +250,23 @@ TEST(LintRules, TheServiceIsAskedAsItsUsersDo) {
               testing::ElementsAre("http://cloud.example/"));
 }
 
+TEST(LintRules, ASilentLoginProviderIsDownOnlyIfTheNodesMissItToo) {
+  LintWorld world("home");
+  world.service().provider->state = LoginProvider::State::silent;
+  ClusterFacts facts = world.facts();
+  for (const auto& [sights, state, users] :
+       std::vector<std::tuple<std::vector<NodeSight>, LintOutcome::State, Users>>{
+           {{{"prod", {"no answer"}}}, LintOutcome::State::found, Users::logins_fail},
+           {{{"prod", {"no answer"}}, {"load"}}, LintOutcome::State::unknown, Users::served},
+           {{}, LintOutcome::State::unknown, Users::unknown}}) {
+    facts.provider_sights = sights;
+    const LintReport report = lint(facts, {});
+    EXPECT_EQ(outcome_of(report, "service.login-provider").state, state);
+    EXPECT_EQ(facts.users().state, users);
+    EXPECT_FALSE(report.situation.is_outage()) << "no node is to blame";
+  }
+}
+
 TEST(LintRules, ARefusedTokenOnAFullVolumeIsNotJustRenewed) {
   LintWorld world("home");
   world.service().login = 401;
