@@ -113,14 +113,15 @@ Document page_of(const NightReport& night, const View& view) {
                     sentences(users_sentence(night), night_headline(night))};
   else
     head.parts.emplace_back(Paragraph{users_sentence(night)});
-  if (night.users) head.parts.emplace_back(Paragraph{night.users->why});
+  head.parts.emplace_back(Paragraph{night_users_evidence(night)});
   head.parts.emplace_back(Paragraph{night_rehearsal_text(night)});
   if (const Text ended = night_ended_text(night);
       !ended.empty() && !(ended == night_headline(night)))
     head.parts.emplace_back(Paragraph{ended});
   for (const NightRun& run : night.runs)
     head.parts.emplace_back(Paragraph{standing_acceptance(run)});
-  for (const Text& line : recorded_lines(night.why)) head.parts.emplace_back(Paragraph{line});
+  if (!night.users || !(night.why == night.users->why))
+    for (const Text& line : recorded_lines(night.why)) head.parts.emplace_back(Paragraph{line});
   for (const Text& line : night_check_texts(night, view.brief()))
     head.parts.emplace_back(Paragraph{line});
   page.sections = {std::move(head), news_section(night, view), ran_section(night),

@@ -114,11 +114,12 @@ std::vector<Text> lines_of(const NightReport& night) {
   const auto add = [&lines](const Text& line) {
     if (!line.empty()) add_once(lines, line);
   };
-  if (night.users) add(night.users->why);
+  add(night_users_evidence(night));
   add(night_headline(night));
   add(night_ended_text(night));
   // The reason for a skipped test is no news to somebody whose users are cut off.
-  if (!night.are_users_harmed() || night.outcome == NightOutcome::dirty)
+  const bool is_said = night.are_users_harmed() || (night.users && night.why == night.users->why);
+  if (!is_said || night.outcome == NightOutcome::dirty)
     for (const Text& line : recorded_lines(night.why)) add(line);
   if (!has_good_rehearsal(night)) add(night_rehearsal_text(night));
   for (const Text& news : night_news_texts(night, true)) add(news);

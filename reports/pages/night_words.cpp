@@ -170,6 +170,11 @@ Text night_users_text(const NightReport& night) {
   return Msg::ni_users_unknown;
 }
 
+Text night_users_evidence(const NightReport& night) {
+  if (!night.users || night.users->why.empty()) return {};
+  return {Msg::ni_users_seen, {inner(night.users->why)}};
+}
+
 Text night_loss_text(const RunSummary& run) {
   return {run.loss_seen == LossSeen::on_copy ? Msg::ni_would_lose : Msg::ni_lost,
           {run.scenario, CountValue{run.lost_or_unreadable()}}};
@@ -251,7 +256,7 @@ std::vector<Text> night_news_texts(const NightReport& night, bool brief) {
                       {run.run.scenario, UtcValue{run.last_survived_utc}, run.run.outage}});
     else if (run.news == NightNews::broke)
       news.push_back(broke_text(run.run));
-    else if (run.news != NightNews::first && !run.newly_failed.empty())
+    else if (run.news != NightNews::first && run.newly_failed.size() > (run.has_new_loss() ? 1 : 0))
       news.push_back({Msg::ni_newly_failed, {run.run.scenario, join(run.newly_failed, ", ")}});
     if (run.news == NightNews::repaired) news.push_back({Msg::ni_repaired, {run.run.scenario}});
     if (run.news == NightNews::first && run.run.verdict == RunVerdict::violated)

@@ -14,6 +14,7 @@ Text night_name(const NightReport& night);
 Tone tone_of(NightOutcome outcome);
 // "users are cut off"; empty if there is no service.
 Text night_users_text(const NightReport& night);
+Text night_users_evidence(const NightReport& night);
 Text night_loss_text(const RunSummary& run);  // "5 test files lost in kill-prod"
 Text night_headline(const NightReport& night);
 // Why it ended early, or never began; empty: it did neither.

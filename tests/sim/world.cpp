@@ -110,6 +110,8 @@ class SimSsh final : public Remote {
     if (machine_.up && machine_.boots > 1 &&
         steady_now() < machine_.up_at + world_.mishaps.no_login_after_boot)
       return fail(Errc::auth, "System is booting up");
+    if (world_.mishaps.key_is_refused && world_.line_is_up())
+      return fail(Errc::auth, "Permission denied (publickey)");
     world_.on_order(machine_, order_name(command));
     return ask_unreliably<ExecResult>(
         world_, deadline, stop,
@@ -260,6 +262,7 @@ Result<std::unique_ptr<HttpEngine>> SimWorld::http(const RunClock& clock) const 
       clock,
       [this](const Write& request, Deadline deadline) {
         return over_the_line(*this, [&]() -> std::optional<mocks::HttpServer::Answer> {
+          if (request.target == "/phone") return phone(request);
           if (!model.ban) return model.serve(request, deadline.time());
           return model.ban->fault == mocks::HttpServer::Answer::Fault::hang ? std::nullopt
                                                                             : model.ban;

@@ -16,6 +16,7 @@ struct Mishaps {
   SteadyTime line_down_from = SteadyTime::max();
   SteadyTime line_down_until = {};  // the harness's own
   Nanos no_login_after_boot = {};
+  bool key_is_refused = false;
   bool line_stalls = false;          // meanwhile, pings cannot even be sent
   Nanos longest_command{};           // for so long, a silent node may just be busy
   SteadyTime power_down_until = {};  // every power control fails
@@ -48,6 +49,8 @@ class SimWorld final : public World {
   Mishaps mishaps;
   // Hears of each order as it is sent: "power off", or what order_name() says.
   std::function<void(const Machine&, const std::string& order)> on_order = [](auto&, auto&) {};
+  // Answers the requests for /phone, in place of a push service.
+  std::function<mocks::HttpServer::Answer(const Write&)> phone;
   mutable std::vector<std::string> acknowledged;  // the URLs of uploads, as the harness was told
   mutable int keepers_at_work = 0;
   mutable bool had_late_order = false;

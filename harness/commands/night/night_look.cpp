@@ -21,6 +21,11 @@ bool may_be_a_hiccup(const LintReport& report) {
   return state == Users::cut_off || state == Users::logins_fail;
 }
 
+bool is_turned_away(const UsersState& users) {
+  return users.why.id == Msg::users_login_refused || users.why.id == Msg::end_turned_away ||
+         users.why.id == Msg::users_maybe_locked_out;
+}
+
 bool refuses_us(const NodeFacts& node) {
   return !node.whole &&
          (node.whole.error().code == Errc::auth || node.whole.error().code == Errc::host_key);
@@ -80,14 +85,20 @@ NotRun why_not_begun(const Error& error) {
 NotRun whose_trouble(const NightReport& night, const Cluster& cluster, const World& world,
                      const std::stop_token& stop) {
   if (night.are_users_harmed()) return NotRun::unwell;
-  if (night.users && night.users->state == Users::only_this_machine) return NotRun::locked_out;
+  // The trouble may be over by now.
+  const UsersState seen = users_named_in(night.why).value_or(night.users.value_or(UsersState()));
+  if (seen.state == Users::only_this_machine || night_look::is_turned_away(seen))
+    return NotRun::locked_out;
   const auto nodes = NodeSet::open(cluster, world);
   if (!nodes) return NotRun::unwell;
   const ClusterFacts now = observe_cluster(
       **nodes, StateDepth::health, Deadline::after(cluster.scaled(night_look::kAskMax)), stop);
   if (std::ranges::any_of(now.nodes, night_look::refuses_us)) return NotRun::locked_out;
   // If no node answers, the network may be down, which says nothing about the cluster.
-  return now.unreachable().size() == cluster.nodes.size() ? NotRun::unreachable : NotRun::unwell;
+  const bool was_alone = now.unreachable().size() == cluster.nodes.size() ||
+                         seen.why.id == Msg::users_nobody_answers ||
+                         seen.why.id == Msg::users_link_was_down;
+  return was_alone ? NotRun::unreachable : NotRun::unwell;
 }
 
 }  // namespace ernstfall

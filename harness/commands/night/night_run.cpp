@@ -171,7 +171,9 @@ class NightInProgress {
 
   // The title is about the users as the tests have left them.
   void look_again() {
-    if (begun_ != SteadyTime()) look();
+    // Services ban an address that keeps sending a refused password.
+    const bool was_refused = night_.users && night_.users->why.id == Msg::users_login_refused;
+    if (begun_ != SteadyTime() && !was_refused) look();
     if (night_.ended_by == NotRun::stopped &&
         exit_code_after_signals(ExitCode::pass) == ExitCode::terminated)
       night_.why = Msg::ni_terminated;
@@ -321,6 +323,8 @@ class NightInProgress {
       // The service was not well: that is no result of the scenario.
       end(NotRun::unwell, made.summary->aborted);
       return NightPassedOver{scenario.name, NotRun::unwell, {}};
+    } else if (hides_the_service(report.aborted)) {
+      end(NotRun::unwell, report.aborted);
     }
     const double cost_ms = made.summary->cost_ms().value_or(report.duration_s * 1000);
     spent_.outage += Nanos(static_cast<std::int64_t>(cost_ms * 1e6));
@@ -332,7 +336,8 @@ class NightInProgress {
     if (stop_.stop_requested()) reason = NotRun::stopped;
     const std::string why = reason == NotRun::stopped ? std::string() : to_string(error);
     fmt::print(stderr, "!  {}: {}\n", scenario.name, to_string(error));
-    if (reason != NotRun::not_possible) end(reason, why);
+    const auto users = users_named_in(message_of(error));
+    if (reason != NotRun::not_possible) end(reason, users && !why.empty() ? users->why : why);
     return {scenario.name, reason, reason == NotRun::not_possible ? why : std::string()};
   }
 

@@ -107,8 +107,10 @@ void Messenger::tell_end(NightReport& night, const NightReport* before) const {
     std::vector<Text> more = undelivered_lines(waiting, names_[i]);
     if (more.empty() && !is_told(cluster_.notify[i], names_[i], night, before)) continue;
     if (is_week_over(cluster_.notify[i], names_[i], night)) more.emplace_back(Msg::notice_weekly);
-    letters.emplace_back(i, notice_of(night, *event, language_)).second.text =
-        night_text(night, language_, more);
+    Notice notice = notice_of(night, *event, language_);
+    notice.text = (shows_title(cluster_.notify[i]) ? "" : notice.title + "\n") +
+                  night_text(night, language_, more);
+    letters.emplace_back(i, std::move(notice));
   }
   night.not_told = send(letters, false);
   Argv reached;

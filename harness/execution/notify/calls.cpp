@@ -291,6 +291,14 @@ class CallOf {
 
 }  // namespace
 
+bool shows_title(const NotifyConfig& notify) {
+  if (notify.kind != Kind::url && notify.kind != Kind::command)
+    return notify.kind != Kind::healthchecks;
+  std::string templates = notify.url + notify.body + join(notify.command, " ");
+  for (const auto& [name, value] : notify.headers) templates += value;
+  return templates.find("{title}") != std::string::npos;
+}
+
 Result<NotifyCall> call_for(const NotifyConfig& notify, const Notice& notice,
                             const std::string& secret, std::chrono::system_clock::time_point now) {
   return CallOf(notify, notice, secret, now).make();

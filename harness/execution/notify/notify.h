@@ -53,6 +53,9 @@ struct NotifyCall {
 Result<NotifyCall> call_for(const NotifyConfig& notify, const Notice& notice,
                             const std::string& secret, std::chrono::system_clock::time_point now);
 
+// False: the recipient gets only the text.
+bool shows_title(const NotifyConfig& notify);
+
 // How long to wait before another try; as many tries as there are pauses, and one.
 using NotifyPauses = std::vector<Nanos>;
 const NotifyPauses& usual_pauses();  // a minute in total: the recipient may be restarting
