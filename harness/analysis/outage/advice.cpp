@@ -165,6 +165,17 @@ void put_address_first(const NewAddress& address, Advice& advice) {
   if (advice.which != Case::split_brain) advice.which = Case::new_address;
 }
 
+// The nodes may all serve users, so nothing here restarts one.
+Advice look_first(const State& state) {
+  Advice advice;
+  advice.which = Case::out_of_sight;
+  advice.promotion = Promotion::only_if;
+  advice.reasons.emplace_back(Msg::now_out_of_sight);
+  for (const std::string& node : with_more(state.others_away, pluck(state.members, &Member::node)))
+    advice.options.push_back({{Msg::now_do_look_at_node, {node}}, {{Act::reach_node, node}}});
+  return advice;
+}
+
 void explain_unread_members(const State& state, Advice& advice) {
   for (const Member& member : state.members) {
     if (!member.reached_from.empty())
@@ -176,13 +187,7 @@ void explain_unread_members(const State& state, Advice& advice) {
 }  // namespace
 
 Advice advise(const State& state) {
-  if (state.is_out_of_sight)
-    return {Case::out_of_sight,
-            std::nullopt,
-            Promotion::only_if,
-            {},
-            {Text(Msg::now_out_of_sight)},
-            {}};
+  if (state.is_out_of_sight) return look_first(state);
   const bool is_closed = state.is_in_maintenance || state.certificate_has_expired;
   Advice advice = is_closed ? decide_while_closed(state) : decide(state);
   if (advice.which != Case::healthy) {

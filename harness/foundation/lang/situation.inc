@@ -105,6 +105,7 @@ MESSAGE(now_unknown_amount, "an unknown amount", "eine unbekannte Menge")
 // The titles of procedures.
 MESSAGE(now_otherwise, "Failing that. {0}", "Falls das nicht geht. {0}")
 MESSAGE(now_then, "Then. {0}", "Danach. {0}")
+MESSAGE(now_do_look_at_node, "If it fails there too, see whether {0} has power and a network", "Scheitert es auch dort: nachsehen, ob {0} Strom und Netz hat")
 MESSAGE(now_do_close_device, "On {0}, make {1} close the DRBD device, and keep it from opening that again", "Auf {0} dafür sorgen, dass {1} das DRBD-Gerät schließt und nicht wieder öffnet")
 MESSAGE(now_do_old_address, "Give {0} the address {1} back, or put its new one into DRBD's files and the cluster file", "{0} die Adresse {1} zurückgeben oder die neue in die Dateien von DRBD und die Cluster-Datei eintragen")
 MESSAGE(now_or, "Or. {0}", "Oder. {0}")

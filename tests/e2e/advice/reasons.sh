@@ -13,7 +13,7 @@ holds() { # SENTENCE
   local a b c
   read -r a b c _ < <(grep -owE 'prod|mirror|load' <<<"$1" | xargs)
   case $1 in
-    'Try an upload first.'* | 'Choose the side'* | 'Find out which node'*) ;;
+    'Try an upload first.'* | 'Choose the side'* | 'Find out which node'* | 'Try the service from'*) ;;
     *' still counts '*) are_connected "$a" "$b" && ! are_connected "$b" "$a" ;;
     *' is switched off.' | *'its power control says'*) [ "${condition[$a]}" = off ] ;;
     *' does not answer.' | *' may still run and write: '*) is_silent "$a" ;;

@@ -45,7 +45,7 @@ TEST(SecondLook, CheckAndARefusedRunNameTheSameState) {
           check_until_fit(simulation.cluster, {}, {}, {}, simulation.world).value().situation;
       EXPECT_EQ(now.users.state, expected) << now.users.why;
       if (expected == Users::served) return;
-      EXPECT_EQ(now.procedures.empty(), expected != Users::cut_off);
+      EXPECT_EQ(now.procedures.empty() || now.state.is_out_of_sight, expected != Users::cut_off);
       const auto made = run_once(simulation.cluster, simulation.scenario("disconnect-drbd"),
                                  simulation.request(), {});
       ASSERT_FALSE(made);
@@ -108,6 +108,20 @@ TEST(SecondLook, MaintenanceAfterAFaultIsToldAndNotRepaired) {
     const RunReport report = simulation.run(simulation.scenario("disconnect-drbd")).value();
     EXPECT_THAT(report.aftermath.repairs, IsEmpty());
     EXPECT_THAT(simulation.world.told, testing::ElementsAre(HasSubstr("maintenance")));
+  });
+}
+
+TEST(SecondLook, AnOutageBehindOurOwnDeadLineIsRepairedWhenThatIsBack) {
+  in_simulated_time(1, [] {
+    Simulation simulation({.writeback = 0s});
+    simulation.at("settle", 0s, [&] {
+      simulation.model.prod.serves_from.reset();
+      lose_own_line(simulation, 2h);
+    });
+    const RunReport report = simulation.run(simulation.scenario("disconnect-drbd")).value();
+    EXPECT_THAT(report.aftermath.emergency.english(), IsEmpty());
+    simulation.wait_for_keepers();
+    EXPECT_THAT(simulation.model.leftovers(), IsEmpty());
   });
 }
 

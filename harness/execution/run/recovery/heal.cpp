@@ -12,6 +12,7 @@
 #include "harness/execution/run/recovery/healing.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/execution/run/traffic/traffic.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/http/engine.h"
 #include "harness/foundation/lang/messages.h"
@@ -227,10 +228,16 @@ Result<JournalState> take_round(Healing& healer, const fs::path& run_folder) {
   return state;
 }
 
+// Users may have been cut off all the while, and get their repair once this machine's link is back.
+bool waits_for_own_link(const JournalState& state) {
+  const UndoEntry* const service = find_by(state.undos, &UndoEntry::id, kServiceUndoId);
+  return service != nullptr && !service->clean && service->problem.id == Msg::users_nobody_answers;
+}
+
 bool may_do_better(const Healing& healer, const JournalState& state) {
   // Without its records, the next round would take the same steps again.
   if (!healer.unrecorded.empty() && healer.report.problems.size() == 1) return false;
-  if (state.open(UndoEntry::Stage::fault) != nullptr) return true;
+  if (state.open(UndoEntry::Stage::fault) != nullptr || waits_for_own_link(state)) return true;
   const UndoEntry* failback = state.open(UndoEntry::Stage::restore);
   if (failback == nullptr || failback->pending) return false;
   if (!has_failed(*failback)) return healer.options.by == Healer::keeper;
@@ -247,6 +254,7 @@ bool watches_now(const JournalState& state) {
 bool needs_keeper(const JournalState& state) {
   const UndoEntry* failback = state.open(UndoEntry::Stage::restore);
   return state.open(UndoEntry::Stage::fault) != nullptr || watches_now(state) ||
+         waits_for_own_link(state) ||
          (failback != nullptr && !failback->pending &&
           (!has_failed(*failback) || has_tries_left(*failback)));
 }

@@ -113,6 +113,8 @@ class Aftercare {
     } else if (healer_.stop.stop_requested()) {
       healer_.problem("stopped before users were seen to be served");
     } else if (hides_the_service(trouble)) {
+      if (needs_another_look(trouble) || is_open(kServiceUndoId))
+        (void)journal_.leave_open(service_undo(), trouble, false);
       healer_.problem(trouble.english());
     } else {
       (void)journal_.leave_open(service_undo(), trouble, false);

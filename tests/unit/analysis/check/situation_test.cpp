@@ -164,7 +164,8 @@ TEST_F(RealOutage, WithoutAnyAnswerNothingIsAdvised) {
   ClusterFacts seen = facts();
   seen.second_look.no_node_answers = true;
   EXPECT_EQ(verdict(situation_of(seen)), "out-of-sight only-if");
-  EXPECT_THAT(situation_of(seen).procedures, IsEmpty());
+  EXPECT_THAT(situation_of(seen).procedures,
+              testing::Each(testing::Field(&Procedure::steps, IsEmpty())));
   EXPECT_EQ(lint(seen, {}).count(LintOutcome::State::found, LintSeverity::error), 0U);
 }
 
