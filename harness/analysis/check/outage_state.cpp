@@ -38,7 +38,7 @@ std::optional<Presence> absence_of(const ClusterFacts& facts, const std::string&
 
 // The service may answer a read although DRBD or the volume takes no write.
 UsersState with_drbds_word(UsersState users, const outage::Advice& advice) {
-  if (users.are_harmed()) return users;
+  if (users.are_harmed() && users.state != Users::logins_fail) return users;
   if (advice.users_served == false) return {Users::cut_off, Msg::users_no_writes};
   if (users.are_served() && !advice.users_served)
     return {Users::unknown, Msg::users_writes_unproven};

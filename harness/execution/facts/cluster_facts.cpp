@@ -35,6 +35,22 @@ Result<Argv> programs_on(const NodeFacts& host) {
   return names;
 }
 
+std::string primary_by_peers(const ClusterFacts& facts) {
+  for (const DrbdFacts& one : facts.drbd)
+    for (const auto& [name, link] : one.state.value_or(DrbdNodeState()).connections)
+      if (link.connection == "Connected" && link.peer_role == "Primary")
+        return drbd_peer(one.members, one.node, name);
+  return {};
+}
+
+// A node that hangs lets a request wait, where a firewall refuses it at once.
+std::string shut_primary(const ClusterFacts& facts) {
+  const NodeFacts* const host = facts.find(primary_by_peers(facts));
+  const bool is_shut = host != nullptr && host->is_silent() && facts.service &&
+                       !facts.service->page_timed_out && !contains(facts.switched_off, host->node);
+  return is_shut ? host->node : "";
+}
+
 }  // namespace
 
 Result<DrbdNodeState> DrbdFacts::running() const {
@@ -130,7 +146,8 @@ UsersState ClusterFacts::users() const {
   return users_state(cluster, {.here = service ? std::optional(service->sight()) : std::nullopt,
                                .others = second_look,
                                .has_node_off = !switched_off.empty(),
-                               .logins = logins()});
+                               .logins = logins(),
+                               .shut_primary = shut_primary(*this)});
 }
 
 std::optional<LoginEvidence> ClusterFacts::logins() const {
@@ -141,12 +158,8 @@ std::optional<LoginEvidence> ClusterFacts::logins() const {
 // DRBD's connection alone proves only that the node's kernel runs.
 bool ClusterFacts::is_locked_out_of(const std::string& node) const {
   if (second_look.locked_out.contains(node)) return true;
-  if (!contains(second_look.silent, node) || second_look.served_nodes().empty()) return false;
-  for (const DrbdFacts& one : drbd)
-    for (const auto& [name, link] : one.state.value_or(DrbdNodeState()).connections)
-      if (link.peer_role == "Primary" && drbd_peer(one.members, one.node, name) == node)
-        return users().are_served();
-  return false;
+  return contains(second_look.silent, node) && !second_look.served_nodes().empty() &&
+         primary_by_peers(*this) == node && users().are_served();
 }
 
 const NodeFacts* ClusterFacts::find(const std::string& node) const {

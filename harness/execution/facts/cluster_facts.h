@@ -73,6 +73,7 @@ struct ServiceFacts {
   Result<LoginProvider> provider = fail(Errc::unsupported, "the service is no OpenCloud");
   // Those of Ernstfall's folders in which no upload has ever become readable.
   Result<Argv> stuck_folders = fail(Errc::unsupported, "the service is no OpenCloud");
+  bool page_timed_out = false;
 
   Sight sight() const;  // the first of these answers that would stop a user
 };

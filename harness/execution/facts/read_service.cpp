@@ -102,6 +102,7 @@ ServiceFacts read_service(const ServiceConfig& service, Nanos timeout, const Wor
   const Result<HttpResponse> first_answer = page.get();
   const Result<HttpResponse> answered = first_answer.and_then(if_telling);
   facts.page = answered.map(status_of);
+  facts.page_timed_out = first_answer && first_answer->timed_out;
   // An answer that turns us away still has the certificate.
   facts.certificate_days =
       days_until(first_answer && first_answer->completed() ? first_answer : answered);

@@ -145,11 +145,16 @@ UsersSeen look_at_users(const NodeSet& nodes, const UserNeeds& needs, LookWhen w
     if (const auto http = nodes.world().http(RunClock{});
         http && user_reader::is_in_maintenance(**http, *cluster.service, needs.timeout, stop))
       evidence.here->meaning = Meaning::maintenance;
-  if (asked && (is_in_doubt() || when == LookWhen::node_is_silent))
-    evidence.others =
-        take_second_look(nodes, evidence.here, needs,
-                         evidence.follows_fault && !needs.upload_of_run.empty(), {}, stop);
-  if (is_in_doubt() && evidence.others.calls_for_another_try()) asked = ask();
+  const bool has_logged_in = evidence.follows_fault && !needs.upload_of_run.empty();
+  // The nodes' answers are about one failure, so a different one at the next try needs new ones.
+  for (int round = 0; round < 2 && asked && (is_in_doubt() || when == LookWhen::node_is_silent);
+       ++round) {
+    evidence.others = take_second_look(nodes, evidence.here, needs, has_logged_in, {}, stop);
+    if (!is_in_doubt() || !evidence.others.calls_for_another_try()) break;
+    const AskedFor failed_first = evidence.here->asked;
+    asked = ask();
+    if (!is_in_doubt() || evidence.here->asked == failed_first) break;
+  }
   if (asked) return {users_state(cluster, evidence), evidence.here.value_or(Sight())};
   const bool is_client = asked.error().code == Errc::unsupported;
   return {

@@ -193,6 +193,8 @@ std::optional<UserNeeds> needs_of_nodes(const Cluster& cluster, const std::optio
   if (here->needs_login()) {
     // Wrong passwords may be what has got this machine turned away.
     if (here->meaning == Meaning::turned_away && !has_logged_in) return std::nullopt;
+    // A node uploads in a simpler way than users do, so its success disproves only a refusal.
+    if (here->asked == AskedFor::upload && !here->is_refusal()) return std::nullopt;
     needs.first_page = needs.health = false;
     return needs;
   }

@@ -71,6 +71,8 @@ class Failure {
     if (others_.no_node_answers && !evidence_.has_node_off && may_be_ban())
       return Msg::users_nobody_answers;
     if (may_be_locked_out()) return {Msg::users_maybe_locked_out, {locked_out()}};
+    if (!evidence_.shut_primary.empty() && others_.sights.empty() && may_be_ban())
+      return {Msg::users_maybe_locked_out, {evidence_.shut_primary}};
     if (!is_failure(here_) && failed_.empty() && !evidence_.follows_fault)
       return {Msg::users_cannot_ask, {flaw()}};
     return harm();
@@ -81,10 +83,7 @@ class Failure {
     return (sight.meaning == Meaning::answered || sight.meaning == Meaning::no_answer) &&
            !sight.is_refused_login();
   }
-  bool is_refusal() const {
-    return here_.meaning == Meaning::turned_away || here_.status == kForbidden;
-  }
-  bool may_be_ban() const { return here_.status == 0 || is_refusal(); }
+  bool may_be_ban() const { return here_.status == 0 || here_.is_refusal(); }
   std::string flaw() const { return elide(here_.flaw, 120); }
   std::string locked_out() const { return others_.locked_out.begin()->first; }
 
@@ -104,7 +103,8 @@ class Failure {
   // An error that some get and others do not is that of a service which fails now and then.
   bool is_only_here() const {
     if (!outside_.empty()) return may_be_ban() || failed_.empty();
-    return is_served_inside() && (is_refusal() || (may_be_ban() && !others_.locked_out.empty()));
+    return is_served_inside() &&
+           (here_.is_refusal() || (may_be_ban() && !others_.locked_out.empty()));
   }
 
   // Many routers do not let a node reach their public address, so its silence there proves nothing.
@@ -166,6 +166,10 @@ bool Sight::is_refused_login() const {
   return needs_login() && meaning == Meaning::answered &&
          (status == kUnauthorized ||
           (status == users_decision::kForbidden && asked == AskedFor::files));
+}
+
+bool Sight::is_refusal() const {
+  return meaning == Meaning::turned_away || status == users_decision::kForbidden;
 }
 
 bool Sight::is_in_doubt() const {

@@ -24,6 +24,7 @@ struct Sight {
   bool is_good() const { return flaw.empty(); }
   bool needs_login() const { return asked >= AskedFor::files; }
   bool is_refused_login() const;
+  bool is_refusal() const;  // the status with which a ban or a rate limit answers
   // Whether a node's answer could change what this one means.
   bool is_in_doubt() const;
 };
@@ -63,6 +64,8 @@ struct UsersEvidence {
   // The same requests worked before a fault of ours, which is then the likelier cause of a failure.
   bool follows_fault = false;
   std::optional<LoginEvidence> logins = {};  // none: the service names no provider
+  // The Primary, if its peers are connected to it while it shuts this machine out.
+  std::string shut_primary = {};
 };
 
 UsersState users_state(const Cluster& cluster, const UsersEvidence& evidence);

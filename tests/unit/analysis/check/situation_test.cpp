@@ -148,6 +148,12 @@ TEST_F(RealOutage, APrimaryThatLocksOnlyThisMachineOutIsNotDown) {
   world.lose("prod", {Errc::unreachable, "connection refused", {}});
   ClusterFacts seen = facts();
   seen.second_look.silent = {"prod"};
+  EXPECT_EQ(situation_of(seen).users.state, Users::unknown) << "no node has curl";
+  EXPECT_EQ(situation_of(seen).advice.promotion, outage::Promotion::not_needed);
+  seen.service->page_timed_out = true;
+  EXPECT_EQ(situation_of(seen).users.state, Users::cut_off) << "it hangs";
+  seen.service->page_timed_out = false;
+  seen.second_look.sights = {{"mirror", seen.service->sight()}};
   EXPECT_EQ(situation_of(seen).users.state, Users::cut_off);
   EXPECT_EQ(lint(seen, {{"host.reachable"}}).verdict(), LintOutcome::State::found);
   seen.second_look.sights = {{"mirror", {}, "192.0.2.12", "198.51.100.1"}};

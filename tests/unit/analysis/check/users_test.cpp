@@ -176,7 +176,9 @@ TEST_F(NodesCurl, TakesTheAddressAndTheCaOfThisMachine) {
 TEST_F(NodesCurl, RepeatsAnUpload) {
   bans_pages = false;
   EXPECT_EQ(look(upload, LookWhen::after_fault), Users::only_this_machine);
-  files_status = 403;
+  our_status = 502;
+  EXPECT_EQ(look(upload, LookWhen::after_fault), Users::uploads_fail);
+  our_status = files_status = 403;
   EXPECT_EQ(look(upload, LookWhen::after_fault), Users::uploads_fail);
 }
 
