@@ -81,7 +81,7 @@ bool is_length_of(const OutageValue& length, const SeenOutage& outage) {
 bool had_lasted(double ms, const SeenOutage& outage, TimeNs until) {
   const Failures& lead = outage.lead();
   return until != kNever && ms <= to_ms(until - outage.began_after) + kSlackMs &&
-         (!lead.is_unbroken ||
+         (!outage.is_unbroken() ||
           ms >= to_ms(std::min(until, lead.last_sent) - lead.first_ended) - kSlackMs);
 }
 
@@ -91,10 +91,10 @@ bool ended_after(const OutageValue& time, const SeenOutage& outage, TimeNs from)
   const double most_ms = to_ms(outage.ended_by - std::min(from, lead.last_sent) + lead.first_ended -
                                outage.began_after);
   return from != kNever && time.lower_ms && time.upper_ms &&
-         (!lead.is_unbroken || *time.lower_ms >= to_ms(lead.last_sent - from) - kSlackMs) &&
+         (!outage.is_unbroken() || *time.lower_ms >= to_ms(lead.last_sent - from) - kSlackMs) &&
          *time.lower_ms <= to_ms(outage.ended_by - from) + kSlackMs &&
          *time.upper_ms >= to_ms(lead.answered_at - from) - kSlackMs &&
-         (!lead.is_unbroken || *time.upper_ms <= most_ms + kSlackMs);
+         (!outage.is_unbroken() || *time.upper_ms <= most_ms + kSlackMs);
 }
 
 }  // namespace ernstfall::claims

@@ -53,7 +53,7 @@ bool may_be_too_long(C c, O o) {
 
 bool is_surely_too_long(C c, O o) {
   const auto& limit = c.scenario.expect.rto_max;
-  return limit && is_judged(c, o) && o.lead().is_unbroken &&
+  return limit && is_judged(c, o) && o.is_unbroken() &&
          judged_until(c, o, o.lead().last_sent) - o.lead().first_ended > limit->count();
 }
 

@@ -98,6 +98,10 @@ const Failures& SeenOutage::lead() const {
   return by_probe.front();
 }
 
+bool SeenOutage::is_unbroken() const {
+  return std::ranges::all_of(by_probe, &Failures::is_unbroken);
+}
+
 Oracle::Oracle(const History& its_history, Nanos stable) : history(its_history) {
   read_faults();
   read_writes();
@@ -258,7 +262,8 @@ bool Oracle::may_begin_in_fault(const SeenOutage& outage) const {
 
 bool Oracle::surely_begins_in_fault(const SeenOutage& outage) const {
   return std::ranges::any_of(faults, [&](const SeenFault& fault) {
-    return outage.began_by >= fault.effect && outage.lead().first_ended < fault.undo;
+    return (fault.is_confirmed || &fault == &faults.front()) && outage.began_by >= fault.effect &&
+           outage.lead().first_ended < fault.undo;
   });
 }
 

@@ -44,6 +44,7 @@ struct SeenOutage {
   const Failures* of(std::string_view probe_kind) const;
   // Uploads matter most, then downloads.
   const Failures& lead() const;
+  bool is_unbroken() const;
   bool may_include(TimeNs at) const { return began_after <= at && at <= ended_by; }
   bool surely_includes(TimeNs at) const { return began_by <= at && at <= ended_after; }
 };

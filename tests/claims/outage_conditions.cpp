@@ -65,8 +65,10 @@ bool has_share(O outage, std::string_view kind, std::uint64_t failed, std::uint6
     all_failed += one.failed;
     ++pieces;
   }
-  // Another probe's failures may bridge a time in which this one was served.
-  return pieces > 1 && failed == all_failed && sent > failed;
+  // Another probe's failures may bridge a time in which this one was served, or begin long before.
+  const bool is_wider = outage.of(kind) != nullptr &&
+                        outage.of(kind)->last_good_sent > outage.began_by + 5 * kNsPerSecond;
+  return (pieces > 1 || is_wider) && failed == all_failed && sent > failed;
 }
 
 bool is_ended_by_undo(C claim, O outage) {

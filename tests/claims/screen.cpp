@@ -107,9 +107,20 @@ class Review {
     if (condition == nullptr)
       complain(fmt::format("{} has no condition: {}", name, text.english()));
     else if (!(*condition)({seen_, scenario_, text, outage, figure}))
-      complain(fmt::format("{} is false: {} [{}]", name, text.english(),
-                           figure != nullptr ? figure->english() : ""));
+      complain(fmt::format("{} is false: {} [{}] {}", name, text.english(),
+                           figure != nullptr ? figure->english() : "", as_seen(outage)));
     for (const Text& part : text.parts()) check(part, outage, figure);
+  }
+
+  std::string as_seen(const SeenOutage* outage) const {
+    if (outage == nullptr) return {};
+    std::string text = fmt::format("undo at {:.1f} s", to_seconds(seen_.undo_in(*outage)));
+    for (const Failures& one : outage->by_probe)
+      text += fmt::format(
+          "; {} good at {:.1f} s, {} of {} bad from {:.1f} to {:.1f} s, back at {:.1f} s",
+          one.probe->name, to_seconds(one.last_good_sent), one.failed, one.sent,
+          to_seconds(one.first_ended), to_seconds(one.last_sent), to_seconds(one.answered_at));
+    return text;
   }
 
   void complain(std::string problem) { result_.problems.push_back(std::move(problem)); }

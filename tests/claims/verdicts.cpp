@@ -25,7 +25,7 @@ class Limits {
     if (lead.first_ended >= judged_until_) return false;
     const TimeNs undo = split_at(o);
     if (undo == kNever) return lead.proven > limit_;
-    return lead.is_unbroken && seen.surely_needs_undo(o) &&
+    return o.is_unbroken() && seen.surely_needs_undo(o) &&
            (undo - lead.first_ended > limit_ || lead.last_sent - undo > after_undo_);
   }
   bool may_be_broken(O o) const {

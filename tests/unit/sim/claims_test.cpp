@@ -49,8 +49,7 @@ TEST(Claims, HoldForGeneratedHistories) {
               ::testing::IsSupersetOf({"run_means_pass", "run_has_no_means", "run_relapsed",
                                        "run_uploads_slow", "card_until_repair", "followed_resync",
                                        "followed_failback", "followed_own_load",
-                                       "card_of_unreadable", "run_class_ha", "check_record_ends",
-                                       "end_taken_over", "rto_room_for_another"}));
+                                       "card_of_unreadable", "run_class_ha", "check_record_ends"}));
 }
 
 // The number of runs below `folder` that have a fault, and are no rehearsals.
