@@ -47,9 +47,11 @@ void add_runs(const NightReport& night, std::vector<Concern>& all) {
       all.push_back({{Msg::notice_not_survived, {run.scenario}}, Msg::notice_do_read});
     if (!one.is_bad() || run.verdict != RunVerdict::violated) continue;
     const bool is_new = one.news != NightNews::same || !one.newly_failed.empty();
-    all.push_back({{is_new ? Msg::notice_fails : Msg::notice_still_fails, {run.scenario}},
-                   one.can_be_accepted ? Msg::notice_do_read_or_accept : Msg::notice_do_read,
-                   is_new});
+    const bool has_loss = run.lost_or_unreadable() > 0;
+    all.push_back(
+        {has_loss ? night_loss_text(run)
+                  : Text(is_new ? Msg::notice_fails : Msg::notice_still_fails, {run.scenario}),
+         one.can_be_accepted ? Msg::notice_do_read_or_accept : Msg::notice_do_read, is_new});
   }
   for (const std::string& name : slower_scenarios(night))
     all.push_back({{Msg::notice_slower, {name}}, Msg::notice_do_read});
@@ -125,7 +127,8 @@ std::vector<Text> lines_of(const NightReport& night) {
   for (const Text& news : night_news_texts(night, true)) add(news);
   for (const NightRun& one : night.runs)
     if (one.run.verdict != RunVerdict::pass && !one.run.rehearsal) add(run_line(one.run));
-  for (const Text& line : night_check_texts(night, true)) add(line);
+  for (const Text& line : night_check_texts(night, true))
+    if (line.id != Msg::ni_check_unknown) add(line);
   if (!night.ended_by && has_tested_nothing(night))
     for (const NightPassedOver& one : night.passed_over)
       add(labelled(one.scenario, with_note(words_for(one.reason), one.detail)));

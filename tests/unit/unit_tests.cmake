@@ -106,7 +106,7 @@ unit_tests(rehearsal 5 ernstfall_rehearsal ernstfall_mocks)
 unit_tests(lab 5 ernstfall_lab)
 unit_tests(files 5 ernstfall_faults ernstfall_verdict ernstfall_lab)
 unit_tests(sim 70 ernstfall_sim
-           LONG SimulatedNights.*:SimulatedSearch.*:SimulatedLimits.*:SimulatedGate.*:*NextNight*)
+           LONG SimulatedYear.*:SimulatedNights.*:SimulatedSearch.*:SimulatedLimits.*:SimulatedGate.*:*NextNight*)
 unit_tests(cli 60 ernstfall_inject ernstfall_history)
 
 if(unclaimed_tests)

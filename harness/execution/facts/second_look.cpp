@@ -101,6 +101,8 @@ class Looker {
     }
     look_.no_node_answers = !look_.silent.empty() && look_.silent.size() == cluster_.nodes.size();
     ask_about_silent_nodes();
+    // Nodes that refuse our login answer, but tell no more than silent ones.
+    if (peers_.empty()) look_.silent = pluck(cluster_.nodes, &Node::name);
     return look_;
   }
 

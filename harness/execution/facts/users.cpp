@@ -73,6 +73,9 @@ class Failure {
     if (may_be_locked_out()) return {Msg::users_maybe_locked_out, {locked_out()}};
     if (!evidence_.shut_primary.empty() && others_.sights.empty() && may_be_ban())
       return {Msg::users_maybe_locked_out, {evidence_.shut_primary}};
+    // Nodes that refuse our key leave no second place to ask from.
+    if (others_.silent.size() == cluster_.nodes.size() && !evidence_.has_node_off && may_be_ban())
+      return {Msg::users_maybe_locked_out, {join(others_.silent, ", ")}};
     if (!is_failure(here_) && failed_.empty() && !evidence_.follows_fault)
       return {Msg::users_cannot_ask, {flaw()}};
     return harm();

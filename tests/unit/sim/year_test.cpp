@@ -19,7 +19,7 @@ constexpr const char* kShortKill = R"(tags: [nightly]
 baseline: 3s
 stable: 1s
 faults: [{fault: unit.kill, on: "{service-node}", hold: 1s}]
-probes: [{probe: webdav.write, rate: 1Hz, timeout: 2s}]
+probes: [{probe: webdav.write, rate: 1Hz, timeout: 2s}, {probe: drbd.state, on: "*"}]
 load: [{load: ledger.webdav, rate: 2Hz, size: 1KiB}]
 expect: {rto_max: 60s, lost_max: 0}
 )";
