@@ -38,11 +38,12 @@ class Oracle {
   std::vector<std::string> judge(const Night& night) {
     wrong_.clear();
     ++silent_nights_;
+    ++nights_since_record_;
     const bool has_trouble = note_troubles(night);
     demand(night.is_outage || night.repairs == 0, "it repaired while users were served");
     demand(night.messages.size() <= 1, "more than one message");
     if (!night.messages.empty()) {
-      demand(has_trouble || !owed_.empty() || silent_nights_ >= kWeek || owes_all_clear_,
+      demand(has_trouble || !owed_.empty() || nights_since_record_ >= kWeek || owes_all_clear_,
              "a message without a reason");
       judge_message(night, night.messages.front());
     } else if (night.can_send() && !night.is_killed) {
@@ -97,16 +98,20 @@ class Oracle {
       demand(night.is_outage || !has(title + message.text, blame), "it blames the cluster");
     demand(has(message.text, "o do"), "it does not say what to do");
     demand(title.size() <= kTitleMax && message.text.size() <= kTextMax, "too long for a phone");
-    owes_all_clear_ =
-        has(title, "cut off") || (owes_all_clear_ && !has(title, ": users are served"));
     owed_.clear();
     silent_nights_ = 0;
+    // A full disk cannot record this message, so an all-clear or a sign of life may come again.
+    if (night.disk_is_full) return;
+    nights_since_record_ = 0;
+    owes_all_clear_ =
+        has(title, "cut off") || (owes_all_clear_ && !has(title, ": users are served"));
   }
 
   std::vector<std::string> wrong_;
   std::vector<std::string> owed_;  // words that the next message must have
   std::string tonight_;
   int silent_nights_ = -1;
+  int nights_since_record_ = -1;
   bool loss_is_known_ = false;
   bool owes_all_clear_ = false;
 };
