@@ -37,7 +37,8 @@ void judge_unlisted(const ClusterFacts& facts, Look& look) {
     if (look.at(drbd->node).knows(drbd->state))
       for (const std::string& name : drbd->unlisted_peers())
         seen_by.emplace("DRBD: " + name, drbd->node);
-  if (const K8sFacts* api = facts.k8s_that_answers(); api != nullptr && api->has("ready")) {
+  const K8sFacts* const api = facts.k8s_that_answers();
+  if (api != nullptr && (api->has("ready") || api->has("nodes"))) {
     const Status listed = api->check_list("nodes");
     look.at(api->node).judged();
     if (!listed) look.unknown(listed.error().what);
