@@ -25,7 +25,7 @@ constexpr const char* kQuietFault = R"(
 baseline: 10s
 stable: 5s
 faults: [{fault: drbd.disconnect, on: mirror, hold: 150s}]
-probes: [{probe: webdav.write}, {probe: http.get}]
+probes: [{probe: webdav.write}, {probe: http.get}, {probe: drbd.state, on: "*"}]
 load: [{load: ledger.webdav}]
 expect: {rto_max: 10s}
 )";
