@@ -62,9 +62,9 @@ provider_down() {
 sed -n '/^.\$/q'
 printf 'HTTP/1.0 200 OK\r\n\r\n{"issuer": "$issuer", "jwks_uri": "$issuer/keys", "keys": []}'
 SCRIPT
-  plant dash 'systemd-run --unit provider --collect \
+  plant dash 'systemctl stop provider; systemd-run --unit provider --collect \
     systemd-socket-activate --listen 8099 --accept --inetd sh /run/provider'
-  restart_with "OC_OIDC_ISSUER=$issuer" || return
+  restart_with "OC_OIDC_ISSUER=$issuer" OC_EXCLUDE_RUN_SERVICES=idp || return
   check "an external provider is found" rule_is service.login-provider passed
   plant dash 'systemctl stop provider'
   check "without it, check says that nobody can log in" rule_is service.login-provider found

@@ -302,7 +302,8 @@ bool Model::work_on(Machine& machine, const Write& request) {
   const auto lives = [&machine, since = machine.serves_from] {
     return machine.serves_from == since;
   };
-  const bool logs_in = !request.header("authorization").empty();
+  // OpenCloud answers OPTIONS without a look at the password.
+  const bool logs_in = !request.header("authorization").empty() && request.method != "OPTIONS";
   int& at_work = logs_in ? machine.hashes_at_work : machine.pages_at_work;
   ++at_work;
   logins_ += logs_in ? 1 : 0;

@@ -111,7 +111,9 @@ RunReport fill_disk_of_fragile_service(Simulation& simulation) {
       return mocks::HttpServer::Answer{.status = 200,
                                        .body = R"({"installed":true,"productname":"OpenCloud"})"};
     if (model.prod.fault("fill") != nullptr) broken = model.prod.serves_from;
-    if (request.method != "PUT" || !broken || broken != model.prod.serves_from) return {};
+    if (request.body.empty() || request.method == "PROPFIND" || !broken ||
+        broken != model.prod.serves_from)
+      return {};
     return mocks::HttpServer::Answer{500};
   };
   return simulation.run(simulation.scenario("fill-disk-prod")).value();
