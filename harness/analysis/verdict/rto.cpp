@@ -40,6 +40,8 @@ Outage spanning(const Outage& one, const Outage& other) {
   both.first_good = last.first_good;
   both.answers_at_end = last.answers_at_end;
   both.seen_again_at = std::max(one.seen_again_at, other.seen_again_at);
+  // A break in one probe's evidence takes nothing from what the other has proven.
+  if (both.seen_again_at) both.longest_before_ns = std::max(one.lower_ns(), other.lower_ns());
   return both;
 }
 
