@@ -209,7 +209,7 @@ def main() -> int:
         sys.exit(f"{test} fails without a mutant")
     with FATES.open() as file:
         known = {tuple(row[:3]): row[3] for row in csv.reader(file, delimiter="\t")}
-    drawn = sorted(names, key=lambda name: hashlib.sha256(f"{options.seed}{name}".encode()).digest())
+    drawn = sorted(names, key=lambda one: hashlib.sha256(f"{options.seed}{one}".encode()).digest())
     sample = sorted(drawn[: options.sample], key=names.__getitem__)
 
     def fate_of(name: tuple[str, ...]) -> str:
