@@ -13,6 +13,7 @@ namespace {
 
 // The report has the rest.
 constexpr std::size_t kLinesMax = 7;
+constexpr std::size_t kReasonsMax = 2;
 constexpr std::size_t kLineBytesMax = 220;
 constexpr std::size_t kLinesBytesMax = 700;
 
@@ -111,6 +112,14 @@ bool has_good_rehearsal(const NightReport& night) {
       night.runs, [](const NightRun& one) { return one.run.rehearsal && !one.is_bad(); });
 }
 
+// A preflight has a heading, and then a line for each node, which mostly say the same.
+std::vector<Text> first_reasons(const NightReport& night) {
+  std::vector<Text> lines = recorded_lines(night.why);
+  if (lines.size() > 1 && lines.front().english().ends_with(':')) lines.erase(lines.begin());
+  lines.resize(std::min(lines.size(), kReasonsMax));
+  return lines;
+}
+
 std::vector<Text> lines_of(const NightReport& night) {
   std::vector<Text> lines;
   const auto add = [&lines](const Text& line) {
@@ -122,9 +131,11 @@ std::vector<Text> lines_of(const NightReport& night) {
   // The reason for a skipped test is no news to somebody whose users are cut off.
   const bool is_said = night.are_users_harmed() || (night.users && night.why == night.users->why);
   if (!is_said || night.outcome == NightOutcome::dirty)
-    for (const Text& line : recorded_lines(night.why)) add(line);
+    for (const Text& line : first_reasons(night)) add(line);
   if (!has_good_rehearsal(night)) add(night_rehearsal_text(night));
-  for (const Text& news : night_news_texts(night, true)) add(news);
+  // A night that died has had a message of its own, or is among the undelivered.
+  for (const Text& news : night_news_texts(night, true))
+    if (news.id != Msg::ni_before_cut) add(news);
   for (const NightRun& one : night.runs)
     if (one.run.verdict != RunVerdict::pass && !one.run.rehearsal) add(run_line(one.run));
   for (const Text& line : night_check_texts(night, true))

@@ -61,8 +61,8 @@ Cell summary_cell(const SampleSummary& summary, std::optional<Msg> nothing = {})
   return cell;
 }
 
-Text lost_of_text(std::uint64_t lost, std::uint64_t acknowledged) {
-  if (acknowledged == 0) return Msg::unknown;
+Text lost_of_text(std::uint64_t lost, std::uint64_t acknowledged, std::uint64_t not_read) {
+  if (acknowledged == 0 || (lost == 0 && not_read > 0)) return Msg::unknown;
   return of_text(Msg::x_of_y, lost, acknowledged);
 }
 
@@ -194,7 +194,7 @@ Cell latency_cell(const OverviewScenario& row) {
 }
 
 Cell lost_cell(const OverviewScenario& row) {
-  Cell cell(lost_of_text(row.lost, row.acknowledged));
+  Cell cell(lost_of_text(row.lost, row.acknowledged, row.not_read_back));
   if (row.has_loss_on_copy) cell.notes.emplace_back(Msg::loss_on_copy);
   if (row.not_read_back > 0) cell.notes.push_back(number_text(Msg::card_unread, row.not_read_back));
   if (row.loss_known > 0 && row.loss_known < row.counted)
@@ -260,7 +260,7 @@ Text started_text(const RunSummary& run) {
 
 Text lost_text(const RunRow& run) {
   if (run.loss_seen == LossSeen::nowhere) return Msg::unknown;
-  Text lost = lost_of_text(run.lost, run.rpo.acknowledged);
+  Text lost = lost_of_text(run.lost, run.rpo.acknowledged, run.rpo.not_read_back());
   if (run.loss_seen == LossSeen::on_copy) lost = with_note(lost, Msg::loss_on_copy);
   if (run.rpo.not_read_back() == 0) return lost;
   return with_note(lost, number_text(Msg::card_unread, run.rpo.not_read_back()));

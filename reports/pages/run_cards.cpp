@@ -147,9 +147,11 @@ Cards::Card loss_card(const RunReport& report) {
     return card;
   }
   if (rpo.acknowledged > 0) {
-    card.value = CountValue{rpo.lost + rpo.stuck};
-    card.unit = {rpo.lost == 0 && rpo.stuck > 0 ? Msg::card_of_unreadable : Msg::card_of,
-                 {CountValue{rpo.acknowledged}}};
+    const bool is_open = rpo.lost + rpo.stuck == 0 && rpo.unaudited > 0;
+    if (!is_open) card.value = CountValue{rpo.lost + rpo.stuck};
+    if (!is_open)
+      card.unit = {rpo.lost == 0 && rpo.stuck > 0 ? Msg::card_of_unreadable : Msg::card_of,
+                   {CountValue{rpo.acknowledged}}};
   }
   card.qualifier = loss_qualifier(rpo);
   if (rpo.seen == LossSeen::on_copy)
@@ -176,8 +178,10 @@ Cards::Card blocks_card(const RunReport& report) {
   const CanaryMeasurement& blocks = *report.blocks;
   Cards::Card card{Msg::run_blocks, Msg::unknown};
   if (blocks.acknowledged > 0) {
-    card.value = CountValue{blocks.lost.size()};
-    card.unit = {Msg::card_of, {CountValue{blocks.acknowledged}}};
+    if (!blocks.lost.empty() || blocks.unaudited == 0) {
+      card.value = CountValue{blocks.lost.size()};
+      card.unit = {Msg::card_of, {CountValue{blocks.acknowledged}}};
+    }
     card.qualifier = blocks.unaudited > 0 ? Text(Msg::card_unread, {CountValue{blocks.unaudited}})
                      : !blocks.out_of_order.empty() ? Msg::card_order_broken
                                                     : Msg::card_order_kept;

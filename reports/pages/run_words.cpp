@@ -200,7 +200,7 @@ Text lost_count_text(const RunSummary& run) {
   Text notes = run.loss_seen == LossSeen::on_copy ? Text(Msg::loss_on_copy) : Text();
   if (run.unreadable > 0 && notes.empty())
     notes = {Msg::loss_unreadable, {CountValue{run.unreadable}}};
-  if (run.not_read > 0) notes = clauses(notes, {Msg::ni_not_read, {CountValue{run.not_read}}});
+  if (run.not_read > 0) notes = clauses(notes, {Msg::card_unread, {CountValue{run.not_read}}});
   return with_note(lost == 0 && run.not_read > 0 ? Text(Msg::unknown) : CountValue{lost}, notes);
 }
 

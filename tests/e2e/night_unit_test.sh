@@ -24,18 +24,23 @@ install_on_dash() {
   done
   cp -p "$files"/{id,known_hosts,ca.pem,password} "$root$config/"
   (umask 077 && echo made-up >"$root$config/secrets/home/token")
-  # It needs the unit's credentials, as a real recipient does.
   install /dev/stdin "$root$config/tell" <<END
 #!/bin/sh
-test -s /run/credentials/$unit.service/secret_token || exit 1
 { echo "TITLE \$1"; cat; } >>$phone
+END
+  # The second recipient needs the unit's credentials, as a real one does.
+  cat >"$root$config/notify.yaml" <<END
+notify:
+  - {kind: command, command: [./tell, "{title}"]}
+  - {kind: url, method: GET, url: "http://127.0.0.1:9090/-/healthy?{secret}",
+     secret: {file: /run/credentials/$unit.service/secret_token}}
 END
   tar -C "$root" -cz usr/local etc/ernstfall | at_dash 'tar -C / -xz --no-overwrite-dir && ldconfig'
   plant dash "cd $config
     ernstfall init $(sed 's/.* /root@/' "$work/addresses" | xargs) --output home.yaml \
       --url https://cloud.lab.test/ --user einstein --password-file password --ca ca.pem \
       --identity id --known-hosts known_hosts
-    echo 'notify: [{kind: command, command: [./tell, \"{title}\"]}]' >>home.yaml
+    cat notify.yaml >>home.yaml
     cp -a $config /root/good
     systemctl daemon-reload"
 }
@@ -84,7 +89,7 @@ bring_lab_up
 install_on_dash
 
 night
-check "a good night is silent" test ! -s "$work/told"
+check "the first night tells of its warnings" told_once 'users are served; warning' 'scenario passed'
 check "and its unit has not failed" not_seen dash "systemctl is-failed $unit"
 
 untested_after "a password file of mode 644" 'mode 0600' 'chmod 644 password'
@@ -114,5 +119,8 @@ expect "a stopped service" 'users are cut off' 'ernstfall check'
 plant prod 'systemctl start apache2.service'
 night
 check "the end of the outage is told" grep -q '^TITLE .*: users are served' "$work/told"
+check "every recipient was reached" not_seen dash "journalctl -u $unit | grep 'could not notify'"
+night
+check "a good night is silent" test ! -s "$work/told"
 
 finish

@@ -28,17 +28,29 @@ void wait_for_end_of(int pid) {
   while (started && process_alive(pid, *started)) sleep_until(Deadline::after(kLookEvery), {});
 }
 
-// The watcher and the unit come at the same moment, and only one of them is to speak.
-std::optional<FileLock> wait_for_turn(const fs::path& cluster_file) {
+// Only one of the watcher and the unit is to speak.
+std::optional<FileLock> take_turn(const fs::path& cluster_file, Nanos patience) {
   const auto path = outbox_path(cluster_file);
-  const Deadline deadline = Deadline::after(kOtherSpeakerMax);
-  while (path && !deadline.expired()) {
+  const Deadline deadline = Deadline::after(patience);
+  while (path) {
     auto lock = FileLock::try_lock(path->string() + ".lock");
-    if (!lock) break;
-    if (*lock) return std::move(*lock);
+    if (lock && *lock) return std::move(*lock);
+    if (!lock || deadline.expired()) break;
     sleep_until(Deadline::after(kLookEvery), {});
   }
   return std::nullopt;
+}
+
+// systemd has removed the unit's credentials before ExecStopPost, so they are read where it found them.
+Cluster recipients_after_unit(const fs::path& cluster_file) {
+  constexpr std::string_view kPrefix = "secret_";
+  Cluster cluster = recipients_of(cluster_file);
+  for (NotifyConfig& one : cluster.notify)
+    if (const std::string name = fs::path(one.secret.name).filename();
+        one.secret.name.starts_with("/run/credentials/") && name.starts_with(kPrefix))
+      one.secret.name = cluster_file.parent_path() / "secrets" / cluster_file.stem() /
+                        name.substr(kPrefix.size());
+  return cluster;
 }
 
 Text cause_by_systemd() {
@@ -90,11 +102,16 @@ void NightWatch::dismiss() {
 
 Result<ExitCode> tell_of_dead_night(const NotifyRequest& request) {
   const std::filesystem::path file = request.cluster.file;
-  if (request.pid > 0) night_watch::wait_for_end_of(request.pid);
   if (environment_value("SERVICE_RESULT") == "success") return ExitCode::pass;
-  const auto turn = night_watch::wait_for_turn(file);
+  const bool is_watcher = request.pid > 0;
+  const Cluster cluster =
+      is_watcher ? recipients_of(file) : night_watch::recipients_after_unit(file);
+  remember_secrets(cluster);
+  // The watcher takes its turn beforehand, because it has everything that the nightly run had.
+  auto turn = night_watch::take_turn(file, {});
+  if (is_watcher) night_watch::wait_for_end_of(request.pid);
+  if (!turn) turn = night_watch::take_turn(file, night_watch::kOtherSpeakerMax);
   const Outbox outbox = read_outbox(file);
-  const Cluster cluster = recipients_of(file);
   if (cluster.notify.empty() || contains(outbox.decided, request.after_night))
     return ExitCode::pass;
   NightReport night = night_watch::what_it_had(cluster, outbox, request.after_night);

@@ -105,7 +105,6 @@ MESSAGE(ni_lost, "{1} test {1|file|files} lost in {0}", "{1} {1|Testdatei|Testda
 MESSAGE(ni_would_lose, "{1} {1|file|files} would be lost in {0}", "{1} {1|Datei ginge|Dateien gingen} in {0} verloren")
 MESSAGE(ni_new_loss, "New: {0}.", "Neu: {0}.")
 MESSAGE(ni_newly_failed, "{0}: failing now, and not in its last run: {1}.", "{0}: scheitert jetzt, im letzten Lauf nicht: {1}.")
-MESSAGE(ni_not_read, "{0} not read back", "{0} nicht zurückgelesen")
 
 MESSAGE(notice_all_well, "all is well", "alles in Ordnung")
 MESSAGE(notice_tests_passed, "no test failed", "kein Test ist gescheitert")
