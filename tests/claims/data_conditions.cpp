@@ -81,6 +81,7 @@ void add_writes(Conditions& table) {
   add_protection(table);
   table.add({"run_lost"}, [](C c) {
     const Writes& writes = c.seen.writes;
+    if (writes.lost + writes.stuck == 0 && writes.unread > 0) return c.figure->values.empty();
     return writes.acknowledged == 0 || c.shown_count() == writes.lost + writes.stuck;
   });
   table.add({"card_of"}, [](C c) {

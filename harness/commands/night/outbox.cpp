@@ -71,7 +71,9 @@ void Outbox::note_decided(const std::string& id) {
 Result<fs::path> outbox_path(const fs::path& cluster_file) {
   ERNSTFALL_TRY(const fs::path cache, cache_folder());
   ERNSTFALL_CHECK(make_directories(cache / "outbox"));
-  const std::string file = fs::absolute(cluster_file).lexically_normal().string();
+  std::error_code no_file;
+  const std::string file = fs::absolute(cluster_file, no_file).lexically_normal().string();
+  if (no_file) return fail(Errc::usage, "there is no cluster file");
   return cache / "outbox" / (sha256_hex(file).substr(0, 16) + ".json");
 }
 

@@ -147,7 +147,7 @@ TEST(Blocks, UnauditedBlocksKeepTheClassUnknown) {
   const RunReport report = assembled(run);
   EXPECT_EQ(report.verdict, RunVerdict::inconclusive);
   EXPECT_EQ(report.cluster_class, ClusterClass::unknown);
-  EXPECT_THAT(render(report), HasSubstr("0 of 150 (150 not read back)"));
+  EXPECT_THAT(render(report), HasSubstr("unknown (150 not read back)"));
 }
 
 TEST(Blocks, ARunWithoutACanaryIsJudgedAsBefore) {

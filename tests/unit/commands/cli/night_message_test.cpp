@@ -53,7 +53,8 @@ TEST_F(NightMessages, AMistakeAnywhereInTheFileIsNamed) {
       {"guards: {windows: [\n", "home.yaml:"},
       {"guards:\n\twindows: []\n", "tab"},
       {"service: {url: 'http://127.0.0.1:9/', user: a, password: {file: password}}\n", "0600"},
-      {"service: {url: 'http://127.0.0.1:9/', user: a, password: hidden word}\n", "password"},
+      {"service: {url: 'http://127.0.0.1:9/', user: a, password: hidden word}\n",
+       "a secret must not"},
       {"nights: {faults: nightly, scenarios: [kill-prdo]}\n", "kill-prdo"}};
   for (const auto& [mistake, cause] : mistakes) {
     fs::remove_all(folder_.path() / "cache");
@@ -90,7 +91,8 @@ TEST_F(NightMessages, TheLastGoodRecipientsHearOfAFileThatHasLostThem) {
 TEST_F(NightMessages, ADeathIsToldOnceAlthoughTheUnitAsksToo) {
   ::setenv("INVOCATION_ID", "ID", 1);  // the same each time, as under cron
   write("own/calm.yaml",
-        "title: calm\ntags: [nightly]\nfaults: [{fault: unit.kill, on: prod, "
+        "title: calm\ntags: [nightly]\nprobes: [{probe: node.reach, on: prod}]\nfaults: [{fault: "
+        "unit.kill, on: prod, "
         "hold: 1s, with: {unit: none.service}}]\n");
   write("home.yaml", std::string(kNodes) + "nights: {faults: nightly}\n" + kPhone +
                          "  - {kind: command, command: [./end], on: [start]}\n");
