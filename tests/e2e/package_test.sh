@@ -49,7 +49,7 @@ names_a_page_that_is_there() {
 try_the_unit() {
   inside cat /lib/systemd/system/ernstfall-night@.service | as_user 'ernstfall lab ssh load tee /etc/systemd/system/ernstfall-night@.service' >/dev/null
   as_user 'ernstfall lab ssh load -- sh -es' >"$work/unit.log" 2>&1 <<'END'
-printf '#!/bin/sh\necho "as $HOME:" $(cat /etc/ernstfall/home/ssh-key /run/credentials/ernstfall-night@home.service/secret_ssh-key)\n' >/usr/bin/ernstfall
+printf '#!/bin/sh\n[ "$1" = night ] || exit 0\necho "as $HOME:" $(cat /etc/ernstfall/home/ssh-key /run/credentials/ernstfall-night@home.service/secret_ssh-key)\n' >/usr/bin/ernstfall
 chmod +x /usr/bin/ernstfall
 install -d -m 700 /etc/ernstfall/home
 echo new >/etc/ernstfall/home/ssh-key

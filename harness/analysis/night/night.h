@@ -134,6 +134,7 @@ struct NightReport {
   // For the message; not stored.
   std::filesystem::path folder;  // empty: it has none
   std::filesystem::path cluster_file;
+  std::optional<ExitCode> failure;  // of an error that has ended it without a result
   std::string run_to_heal;
   Text first_aid;  // what `check` advises first
 

@@ -118,7 +118,7 @@ Result<ExitCode> run_and_tell(const Cluster& owner, NightSettings& settings) {
     // A wrong choice must neither hide an outage, nor leave an earlier run's fault in place.
     warn_on(heal_earlier_runs(*cluster, settings, stop));
     NightReport night;
-    if (!owner.notify.empty() && !settings.on_twin)
+    if (!owner.notify.empty() && !settings.on_twin && !is_under_test(*cluster))
       look_at_cluster(night, *cluster, *settings.world, stop);
     messenger.tell_failure(scenarios.error(), night);
     return tl::unexpected(scenarios.error());

@@ -5,6 +5,7 @@
 #include "harness/commands/output.h"
 #include "harness/execution/facts/try_an_upload.h"
 #include "harness/execution/run/guards/guards.h"
+#include "harness/execution/run/run_folder.h"
 #include "harness/execution/run/state/cluster_state.h"
 
 namespace ernstfall {
@@ -33,6 +34,11 @@ bool refuses_us(const NodeFacts& node) {
 
 }  // namespace
 }  // namespace night_look
+
+bool is_under_test(const Cluster& cluster) {
+  const auto lock = cluster_lock_path(cluster).and_then(FileLock::try_lock);
+  return lock && !*lock;
+}
 
 std::optional<LintReport> look_at_cluster(NightReport& night, const Cluster& cluster,
                                           const World& world, const std::stop_token& stop) {

@@ -7,6 +7,8 @@
 
 namespace ernstfall {
 
+// Another run holds the cluster, and its fault would pass for an outage.
+bool is_under_test(const Cluster& cluster);
 // Sets `users` and `first_aid`. Returns the result of `check`; none if it failed or was stopped.
 // Outside the allowed hours, it only reads.
 std::optional<LintReport> look_at_cluster(NightReport& night, const Cluster& cluster,

@@ -52,6 +52,12 @@ Text what_is_left(const RunReport& report) {
   return report.pending.empty() ? Text() : Text(Msg::alarm_pending, {report.pending});
 }
 
+// A staging copy has its owner's recipients, and so it shares their outbox.
+Cluster owner_of(Cluster cluster, const NightSettings& settings) {
+  if (settings.on_twin) cluster.source = settings.cluster.file;
+  return cluster;
+}
+
 class NightInProgress {
  public:
   NightInProgress(const Cluster& cluster, const NightSettings& settings,
@@ -61,7 +67,7 @@ class NightInProgress {
   Result<NightReport> go(const std::vector<Scenario>& scenarios) {
     const Status done = run_all(scenarios);
     if (done) return night_;
-    look();
+    if (!is_under_test(cluster_)) look();
     messenger_.tell_failure(done.error(), night_);
     return tl::unexpected(done.error());
   }
@@ -122,11 +128,10 @@ class NightInProgress {
       night_.heard_utc.try_emplace(name, (nights.empty() ? night_ : nights.front()).started_utc);
     if (cluster_.service && !settings_.on_twin) night_.users.emplace();
     if (!settings_.invocation.empty())
-      change_outbox(settings_.on_twin ? fs::path(settings_.cluster.file) : cluster_.source,
-                    [this](Outbox& outbox) {
-                      outbox.invocation = settings_.invocation;
-                      outbox.folder = night_.folder.string();
-                    });
+      change_outbox(owner_.source, [this](Outbox& outbox) {
+        outbox.invocation = settings_.invocation;
+        outbox.folder = night_.folder.string();
+      });
     fmt::print(stderr, "{}\n", night_.folder.string());
     ERNSTFALL_CHECK(write_report(night_.folder, "night", night_, language_));
     return {};
@@ -174,8 +179,10 @@ class NightInProgress {
     // Services ban an address that keeps sending a refused password.
     const bool was_refused = night_.users && night_.users->why.id == Msg::users_login_refused;
     if (begun_ != SteadyTime() && !was_refused) look();
-    if (night_.ended_by == NotRun::stopped &&
-        exit_code_after_signals(ExitCode::pass) == ExitCode::terminated)
+    if (stop_.stop_requested() && !night_.ended_by) end(NotRun::stopped, {});
+    const ExitCode signal = exit_code_after_signals(ExitCode::pass);
+    if (night_.ended_by == NotRun::stopped && signal != ExitCode::pass &&
+        signal != ExitCode::interrupted)
       night_.why = Msg::ni_terminated;
     if (night_.ended_by != NotRun::unwell) return;
     const NotRun reason = whose_trouble(night_, cluster_, *settings_.world, stop_);
@@ -363,7 +370,8 @@ class NightInProgress {
   const NightSettings& settings_;
   const std::stop_token& stop_;
   Language language_ = settings_.output.language;
-  Messenger messenger_{cluster_, language_, *settings_.world, stop_};
+  const Cluster owner_ = owner_of(cluster_, settings_);
+  Messenger messenger_{owner_, language_, *settings_.world, stop_};
   NightReport night_;
   LintReport check_;
   std::optional<NightReport> before_;

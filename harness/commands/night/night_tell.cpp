@@ -32,7 +32,7 @@ Notice notice_of(const NightReport& night, NotifyConfig::Event event, Language l
   notice.until = night.ended_utc.empty() ? wall_now() : time_of(night.ended_utc);
   notice.night = night.night_id;
   notice.title = night_title(night, language);
-  notice.exit_code = static_cast<int>(exit_code_for(night));
+  notice.exit_code = static_cast<int>(night.failure.value_or(exit_code_for(night)));
   for (const NightRun& run : night.runs)
     if (const auto longest_ms = run.run.longest_outage().upper_ms)
       notice.outage_ms = std::max(notice.outage_ms.value_or(0), *longest_ms);
@@ -102,10 +102,13 @@ void Messenger::tell_end(NightReport& night, const NightReport* before) const {
   night.cluster_file = std::filesystem::absolute(cluster_.source);
   const Outbox waiting = read_outbox(cluster_.source);
   const auto event = event_of(night);
+  const bool is_served = night.users && night.users->are_served();
   Letters letters;
   for (std::size_t i = 0; event && i < names_.size(); ++i) {
     std::vector<Text> more = undelivered_lines(waiting, names_[i]);
-    if (more.empty() && !is_told(cluster_.notify[i], names_[i], night, before)) continue;
+    const bool is_all_clear = is_served && contains(waiting.wait_for_all_clear, names_[i]);
+    if (more.empty() && !is_all_clear && !is_told(cluster_.notify[i], names_[i], night, before))
+      continue;
     if (is_week_over(cluster_.notify[i], names_[i], night)) more.emplace_back(Msg::notice_weekly);
     Notice notice = notice_of(night, *event, language_);
     notice.text = (shows_title(cluster_.notify[i]) ? "" : notice.title + "\n") +
@@ -125,7 +128,12 @@ void Messenger::tell_end(NightReport& night, const NightReport* before) const {
     std::erase_if(outbox.undelivered, [&reached](const UndeliveredMessage& one) {
       return contains(reached, one.recipient);
     });
-    if (event != NotifyConfig::Event::good)
+    for (const std::string& name : reached) {
+      if (night.are_users_harmed()) add_once(outbox.wait_for_all_clear, name);
+      if (is_served) std::erase(outbox.wait_for_all_clear, name);
+    }
+    if (event != NotifyConfig::Event::good || !night.move.empty() ||
+        contains(night.findings, &NightFinding::is_new, true))
       for (const std::string& name : night.not_told)
         outbox.keep(undelivered_of(night, name, language_));
     outbox.note_decided(night.night_id);
@@ -150,6 +158,7 @@ void Messenger::tell_failure(const Error& why, NightReport night) const {
   if (!night.users) night.users.emplace();
   night.ended_by = why.code == Errc::busy ? NotRun::busy : NotRun::not_begun;
   night.why = to_string(why);
+  night.failure = exit_code_for(why);
   night.folder.clear();  // its report is missing, or does not have this
   judge_night(night);
   tell_end(night, nullptr);

@@ -23,6 +23,15 @@ namespace fs = std::filesystem;
 constexpr Nanos kLookEvery = std::chrono::milliseconds(500);
 constexpr Nanos kOtherSpeakerMax = std::chrono::minutes(3);
 
+volatile std::sig_atomic_t watcher_pid = 0;
+
+// Until stop_on_signals() takes over, Ctrl-C ends the process at once, and that is no crash.
+void end_with_watcher(int number) {
+  ::kill(watcher_pid, SIGKILL);
+  (void)std::signal(number, SIG_DFL);
+  (void)std::raise(number);
+}
+
 void wait_for_end_of(int pid) {
   const auto started = process_start_ticks(pid);
   while (started && process_alive(pid, *started)) sleep_until(Deadline::after(kLookEvery), {});
@@ -93,6 +102,9 @@ NightWatch::NightWatch(const std::filesystem::path& cluster_file, std::string in
                                "--after-night", invocation_, "--pid", std::to_string(::getpid())}},
                      "/dev/null");
   warn_on(watcher_);
+  if (!watcher_) return;
+  night_watch::watcher_pid = *watcher_;
+  (void)std::signal(SIGINT, night_watch::end_with_watcher);
 }
 
 void NightWatch::dismiss() {

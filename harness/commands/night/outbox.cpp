@@ -33,6 +33,7 @@ void outbox_fields(JsonFields& fields, Outbox& outbox) {
   fields("schema_version", outbox.schema_version);
   fields("recipients", outbox.recipients);
   fields("undelivered", outbox.undelivered, undelivered_fields);
+  fields("wait_for_all_clear", outbox.wait_for_all_clear);
   fields("invocation", outbox.invocation);
   fields("folder", outbox.folder);
   fields("decided", outbox.decided);

@@ -21,6 +21,7 @@ struct Outbox {
   int schema_version = 1;
   std::string recipients;  // that part of the cluster file, when it was last valid
   std::vector<UndeliveredMessage> undelivered;
+  Argv wait_for_all_clear;  // recipients who have heard that users are harmed
   // The newest nightly run that has a folder.
   std::string invocation;
   std::string folder;

@@ -13,7 +13,10 @@ std::string url_problem(std::string_view, const std::string& url) {
   if (scheme > 0 && !host.empty() && host.front() != ':' &&
       url.find_first_of(" \t\r\n\"<>\\") == std::string::npos)
     return {};
-  return fmt::format("\"{}\" is not a URL; expected https://... or http://...", elide(url, 80));
+  // The path may be a secret, and this error is sent to the recipients under `notify`.
+  const std::size_t path = url.find_first_of("/?#", scheme);
+  return fmt::format("\"{}{}\" is not a URL; expected https://... or http://...",
+                     elide(url.substr(0, path), 80), path == std::string::npos ? "" : "/...");
 }
 
 std::string https_problem(std::string_view key, const std::string& url) {

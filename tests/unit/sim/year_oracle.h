@@ -101,6 +101,7 @@ class Oracle {
     owed_.clear();
     silent_nights_ = 0;
     // A full disk cannot record this message, so an all-clear or a sign of life may come again.
+    if (has(title, "cut off")) owes_all_clear_ = true;
     if (night.disk_is_full) return;
     nights_since_record_ = 0;
     owes_all_clear_ =

@@ -55,6 +55,7 @@ TEST_F(NightMessages, AMistakeAnywhereInTheFileIsNamed) {
       {"service: {url: 'http://127.0.0.1:9/', user: a, password: {file: password}}\n", "0600"},
       {"service: {url: 'http://127.0.0.1:9/', user: a, password: hidden word}\n",
        "a secret must not"},
+      {"prometheus: {url: push.example/hidden word}\n", "is not a URL"},
       {"nights: {faults: nightly, scenarios: [kill-prdo]}\n", "kill-prdo"}};
   for (const auto& [mistake, cause] : mistakes) {
     fs::remove_all(folder_.path() / "cache");
