@@ -52,17 +52,13 @@ Text what_is_left(const RunReport& report) {
   return report.pending.empty() ? Text() : Text(Msg::alarm_pending, {report.pending});
 }
 
-// A staging copy has its owner's recipients, and so it shares their outbox.
-Cluster owner_of(Cluster cluster, const NightSettings& settings) {
-  if (settings.on_twin) cluster.source = settings.cluster.file;
-  return cluster;
-}
-
 class NightInProgress {
  public:
   NightInProgress(const Cluster& cluster, const NightSettings& settings,
                   const std::stop_token& stop)
-      : cluster_(cluster), settings_(settings), stop_(stop) {}
+      : cluster_(cluster), settings_(settings), stop_(stop) {
+    if (settings.on_twin) owner_.source = settings.cluster.file;  // it shares its owner's outbox
+  }
 
   Result<NightReport> go(const std::vector<Scenario>& scenarios) {
     const Status done = run_all(scenarios);
@@ -370,7 +366,7 @@ class NightInProgress {
   const NightSettings& settings_;
   const std::stop_token& stop_;
   Language language_ = settings_.output.language;
-  const Cluster owner_ = owner_of(cluster_, settings_);
+  Cluster owner_ = cluster_;
   Messenger messenger_{owner_, language_, *settings_.world, stop_};
   NightReport night_;
   LintReport check_;

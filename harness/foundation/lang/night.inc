@@ -83,7 +83,7 @@ MESSAGE(ni_no_longer_survived, "No longer survived: {0}.", "Nicht mehr überstan
 MESSAGE(ni_not_survived, "{0}: the cluster no longer recovers during this fault; it last did on {1}. The outage now: {2}.", "{0}: Der Cluster erholt sich nicht mehr während dieser Störung; zuletzt gelang das am {1}. Der Ausfall jetzt: {2}.")
 
 MESSAGE(ni_word_outage, "OUTAGE", "AUSFALL")
-MESSAGE(ni_users_at_end, "When it ended: {0}.", "An seinem Ende: {0}.")
+MESSAGE(ni_users_at_end, "Latest state: {0}.", "Letzter Stand: {0}.")
 MESSAGE(ni_users_seen, "Seen: {0}.", "Beobachtet: {0}.")
 MESSAGE(ni_users_served, "users are served", "die Benutzer werden bedient")
 MESSAGE(ni_users_unknown, "unknown whether users are served", "unbekannt, ob die Benutzer bedient werden")
