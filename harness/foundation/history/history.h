@@ -158,9 +158,9 @@ class HistoryWriter {
 struct BlindStretch {
   TimeNs from = 0;
   TimeNs until = 0;
-  std::vector<std::string> silent_nodes;  // that no fault had touched
-  int status = 0;                         // instead: how the service turned Ernstfall away
-  std::string client_defect = {};         // instead: what was wrong with `service.client`
+  std::vector<std::string> silent_nodes = {};  // that no fault had touched
+  int status = 0;                              // instead: how the service turned Ernstfall away
+  std::string client_defect = {};              // instead: what was wrong with `service.client`
 };
 
 // A whole history in memory. Vectors are in order of append.

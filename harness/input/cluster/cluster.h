@@ -61,13 +61,12 @@ std::vector<std::string> power_kind_names();  // all of them, in the order of th
 
 struct Node {
   std::string name;
-  std::string address;                      // for probes (ping, TCP)
-  std::vector<std::string> more_addresses;  // additional: storage network, IPv6 ...
-  std::vector<std::string>
-      roles;  // e.g. drbd-primary, drbd-secondary, ingress, service, monitoring
-  std::map<std::string, std::string> labels;
-  SshAccess ssh;
-  PowerConfig power;
+  std::string address;                           // for probes (ping, TCP)
+  std::vector<std::string> more_addresses = {};  // additional: storage network, IPv6 ...
+  std::vector<std::string> roles = {};           // such as drbd-primary, ingress or service
+  std::map<std::string, std::string> labels = {};
+  SshAccess ssh = {};
+  PowerConfig power = {};
   bool is_protected = false;         // never the target of a fault
   std::string place = {};            // "file:line:col"; empty when it comes from no file
   std::string kubernetes_name = {};  // empty: `name`

@@ -67,7 +67,7 @@ enum class ForEach { none, node, daemon };
 struct FaultStep {
   std::string fault;  // catalogue name: "node.power-off"
   std::string on;     // see resolve_targets(); several nodes begin together
-  Params params;
+  Params params = {};
   Nanos hold{};  // how long it stays in effect before undo
   // End early once users cut off by the fault are served again.
   bool end_when_recovered = false;
