@@ -1,6 +1,7 @@
-// gate: an upgrade as JSON, schema version 1; docs/how-to/upgrade.md describes the fields.
+// gate: an upgrade as JSON, schema version 1; docs/reference/json.md describes the fields.
 #include "harness/analysis/gate/gate.h"
 
+#include "harness/foundation/core/lists.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {
@@ -10,17 +11,29 @@ void gate_scenario_fields(JsonFields& fields, const GateScenario& scenario) {
   fields("scenario", scenario.name);
   fields("before", scenario.before);
   fields("now", scenario.now);
+  fields("violated_before", scenario.violated_before);
+  fields("violated_now", scenario.violated_now);
+}
+
+OrderedJson rehearsal_of_gate(const GateRehearsal& rehearsal) {
+  if (rehearsal.state == GateRehearsal::State::none) return nullptr;
+  return {{"verdict", name_of(rehearsal.verdict)},
+          {"why", rehearsal.why.english()},
+          {"run", rehearsal.folder}};
 }
 
 void gate_fields(JsonFields& fields, const GateReport& gate) {
   fields("schema_version", 1);
   fields("cluster", gate.cluster);
   fields("outcome", named(kGateVerdicts, gate.outcome).name);
-  fields("repeats", gate.repeats);
+  fields("why", gate.why.english());
+  fields("caveats", pluck(gate.caveats, &Text::english));
+  fields("repeats", gate.plan.repeats);
   fields("changes", gate.plan.changes);
   fields("scenarios", gate.plan.scenarios, gate_scenario_fields);
   fields("check", OrderedJson::parse(render_json(gate.check)));
   fields("trial", gate.trial);
+  fields("rehearsal", rehearsal_of_gate(gate.rehearsal));
   fields("comparison", gate.comparison);
 }
 

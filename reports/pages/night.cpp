@@ -3,6 +3,7 @@
 
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
+#include "reports/pages/night_message.h"
 #include "reports/pages/night_words.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
@@ -114,6 +115,8 @@ Document page_of(const NightReport& night, const View& view) {
   else
     head.parts.emplace_back(Paragraph{users_sentence(night)});
   head.parts.emplace_back(Paragraph{night_users_evidence(night)});
+  if (night.are_users_harmed())
+    head.parts.emplace_back(Paragraph{night_to_do(night), Weight::lead});
   head.parts.emplace_back(Paragraph{night_rehearsal_text(night)});
   if (const Text ended = night_ended_text(night);
       !ended.empty() && !(ended == night_headline(night)))

@@ -149,6 +149,10 @@ std::vector<Text> lines_of(const NightReport& night) {
 }  // namespace
 }  // namespace night_message
 
+Text night_to_do(const NightReport& night) {
+  return night_message::to_do(night);
+}
+
 std::string night_title(const NightReport& night, Language language) {
   const std::vector<night_message::Concern> all = night_message::concerns_of(night);
   Text news = all.empty() ? Text() : all.front().label;
@@ -173,7 +177,7 @@ std::string night_text(const NightReport& night, Language language, const std::v
   if (shown < lines.size())
     text += say(language, {Msg::notice_more_lines, {CountValue{lines.size() - shown}}}) + "\n";
   for (const Text& line : more) text += say(language, line) + "\n";
-  text += say(language, night_message::to_do(night)) + "\n";
+  text += say(language, night_to_do(night)) + "\n";
   if (!night.folder.empty())
     text += say(language, {Msg::notice_report, {(night.folder / "night.html").string()}}) + "\n";
   return text;

@@ -5,6 +5,7 @@
 
 namespace ernstfall {
 
+Text night_to_do(const NightReport& night);  // the one thing
 // The users' state, and the news that matters most.
 std::string night_title(const NightReport& night, Language language);
 // What is new, the lines in `more`, the one thing to do, and where the report is.

@@ -74,12 +74,14 @@ Section trial_section(const TrialResult& trial) {
   return section;
 }
 
-void qualify_go_ahead(Finding& finding, const TrialResult& trial) {
-  if (finding.word.id != Msg::gate_open) return;
-  const bool can_go_back = trial.rollback == Verdict::pass;
-  if (!can_go_back) finding.tone = Tone::between;
-  finding.word = with_note(finding.word, clauses(can_go_back ? Text() : Msg::gate_needs_backup,
-                                                 trial.all_users ? Text() : Msg::gate_one_user));
+void add_caveats(Finding& finding, const std::vector<Text>& caveats) {
+  Text all;
+  for (const Text& caveat : caveats) {
+    all = clauses(all, caveat);
+    const bool is_warning = caveat.id == Msg::gate_needs_backup || caveat.id == Msg::gate_violated;
+    if (is_warning && finding.tone == Tone::good) finding.tone = Tone::between;
+  }
+  finding.word = with_note(finding.word, all);
 }
 
 }  // namespace ernstfall

@@ -10,7 +10,7 @@ Text coverage_text(std::optional<double> compared_share, std::optional<double> r
                    std::optional<double> differing_bytes);
 Section rehearsal_section(const RehearsalResult& rehearsal, const View& view);
 Section trial_section(const TrialResult& trial);
-// Adds to a GO AHEAD what the trial has not shown, for those who read only the headline.
-void qualify_go_ahead(Finding& finding, const TrialResult& trial);
+// Puts them into the headline, for those who read nothing else.
+void add_caveats(Finding& finding, const std::vector<Text>& caveats);
 
 }  // namespace ernstfall

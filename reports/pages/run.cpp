@@ -44,11 +44,14 @@ void lead_with_trial(Document& page, const RunReport& report, const TrialResult&
                      const View& view) {
   page.finding.meaning = report.why;
   page.finding.also = {};
-  if (report.verdict == RunVerdict::pass) page.finding.word = Msg::gate_open;
+  // Only the gate says GO AHEAD, because a trial does not see the rollout.
+  if (report.verdict == RunVerdict::pass) {
+    page.finding.word = Msg::gate_trial_works;
+    add_caveats(page.finding, trial_caveats(trial));
+  }
   if (report.verdict == RunVerdict::inconclusive) page.finding.word = Msg::cmp_unknown;
   if (report.verdict == RunVerdict::violated && trial.verdict == Verdict::fail)
     page.finding.word = Msg::gate_shut;
-  qualify_go_ahead(page.finding, trial);
   // Production's figures matter here only if something happened to it.
   const bool is_only_news = report.verdict != RunVerdict::dirty &&
                             std::ranges::all_of(report.checks,

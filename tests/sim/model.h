@@ -37,6 +37,7 @@ struct Traits {
   bool ingress_waits = false;                // for a backend, instead of answering 503
   std::uint64_t needs_free_bytes = 0;
   std::string kernel = "6.1.0";
+  std::string libc = "2.36-9";
   // A cluster manager resets prod after a drop of mirror's line that lasts between these times.
   std::optional<std::pair<Nanos, Nanos>> fatal_drop = {};
   std::optional<SlowService> slow = {};

@@ -40,6 +40,7 @@ ExecResult state(Model& model, const Machine& machine, const std::string& depth)
   }
   if (depth == "replicas") return says(text);
   text += "== kernel\n" + model.traits.kernel + "\n== os\nDebian 12\n== boot\n" + boot_id(machine);
+  if (depth == "fingerprint") text += "== packages\nlibc6\t" + model.traits.libc + "\n";
   if (machine.has_drbd)
     text += fmt::format("== drbd-options\nresource r0 {{\n net {{\n  ping-timeout {};\n }}\n}}\n",
                         model.traits.peer_timeout / 100ms);

@@ -83,13 +83,6 @@ Measure numbers_of(const MeasureValues& values, const CompareSettings& settings)
   return measure;
 }
 
-// Fewer runs on each side cannot exclude chance, whatever they say.
-std::size_t fewest_runs() {
-  std::size_t fewest = 1;
-  while (!enough_for_limits(fewest, fewest)) ++fewest;
-  return fewest;
-}
-
 // Too few runs to see a spread: how many would be enough is not known, and not guessed.
 void say_that_it_is_too_early(Measure& measure, double width) {
   const std::size_t fewest = fewest_runs();
@@ -241,6 +234,12 @@ std::vector<std::string_view> invariant_checks() {
 }
 
 }  // namespace
+
+std::size_t fewest_runs() {
+  std::size_t fewest = 1;
+  while (!enough_for_limits(fewest, fewest)) ++fewest;
+  return fewest;
+}
 
 std::vector<Measure> invariants_of(const Rows& base, const Rows& candidate) {
   std::vector<Measure> found;

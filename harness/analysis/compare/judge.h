@@ -8,6 +8,8 @@
 
 namespace ernstfall {
 
+// Fewer runs on each side cannot exclude chance, whatever they say.
+std::size_t fewest_runs();
 // Takes runs that count. `alpha`: the chance of any false alarm among them.
 std::vector<Measure> judge_measures(const Rows& base, const Rows& candidate,
                                     const CompareSettings& settings, double alpha);

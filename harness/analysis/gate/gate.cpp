@@ -1,4 +1,4 @@
-// gate: runs before and after an upgrade, told apart by their versions.
+// gate: each part gives its verdict with a sentence, and the worst of them decides.
 #include "harness/analysis/gate/gate.h"
 
 #include <algorithm>
@@ -8,89 +8,125 @@
 namespace ernstfall {
 namespace {
 
-bool with_versions(const RunSummary& run, const Versions& versions) {
-  const Versions own = versions_of_run(run);
-  return !own.empty() && versions_that_differ(own, versions).empty();
+using RehearsalState = GateRehearsal::State;
+
+struct GatePart {
+  Verdict verdict = Verdict::pass;
+  Text why = {};
+};
+
+GatePart part_of_check(const GateReport& gate) {
+  const bool has_run = !gate.trial_folder.empty();
+  if (gate.check.verdict() == LintOutcome::State::found)
+    return {Verdict::fail, sentences(Msg::gate_not_now, has_run ? Text() : Msg::gate_nothing_run)};
+  if (gate.check.verdict() == LintOutcome::State::unknown)
+    return {Verdict::unknown,
+            sentences(Msg::gate_not_asked, has_run ? Text() : Msg::gate_nothing_run)};
+  return {};
 }
 
-// It proves something, and its folder is still there.
-bool can_be_compared(const RunSummary& run) {
-  return run.counts && !run.folder.empty();
+GatePart part_of_trial(const GateReport& gate) {
+  return gate.trial ? GatePart{gate.trial->verdict, gate.trial->summary} : GatePart{};
 }
 
-std::vector<std::string> newest_folders(const std::vector<const RunSummary*>& runs,
-                                        const Versions& versions) {
-  std::vector<std::string> folders;
-  for (const RunSummary* run : runs)
-    if (can_be_compared(*run) && with_versions(*run, versions)) folders.push_back(run->folder);
-  if (folders.size() > kMaxGateRuns)
-    folders.erase(folders.begin(), folders.end() - std::ptrdiff_t{kMaxGateRuns});
-  return folders;
+GatePart part_of_rehearsal(const GateRehearsal& rehearsal) {
+  if (rehearsal.state == RehearsalState::due)
+    return {Verdict::unknown, Msg::gate_not_rehearsed_yet};
+  if (rehearsal.state != RehearsalState::made && rehearsal.state != RehearsalState::earlier)
+    return {};
+  if (rehearsal.verdict != Verdict::pass)
+    return {
+        rehearsal.verdict,
+        {rehearsal.verdict == Verdict::fail ? Msg::gate_rehearsal_failed : Msg::gate_rehearsal_open,
+         {inner(rehearsal.why)}}};
+  return {Verdict::pass, rehearsal.state == RehearsalState::made ? Msg::gate_rehearsed : Text()};
 }
 
-// The old versions cannot be run again. So runs of an earlier form of the scenario stand in, and the
-// comparison says whether that was another test.
-std::vector<std::string> runs_before_upgrade(const Scenario& scenario,
-                                             const std::vector<RunSummary>& past,
-                                             const Versions& versions) {
-  std::vector<std::string> folders = newest_folders(proofs_of(scenario, past, versions), versions);
-  if (!folders.empty()) return folders;
-  std::vector<const RunSummary*> namesakes;
-  for (const RunSummary& run : past)
-    if (run.scenario == scenario.name) namesakes.push_back(&run);
-  return newest_folders(namesakes, versions);
+bool is_compared(const GateScenario& scenario, const GatePlan& plan) {
+  return scenario.is_wanted && scenario.has_base(plan.repeats);
+}
+
+// A regression counts wherever it shows. Only the wanted scenarios have to rule one out.
+GatePart part_of_faults(const GateReport& gate) {
+  if (gate.comparison && gate.comparison->outcome == Verdict::fail)
+    return {Verdict::fail, Msg::gate_worse};
+  if (gate.plan.next_missing()) return {Verdict::unknown, Msg::gate_too_few};
+  GatePart part;
+  for (const GateScenario& scenario : gate.plan.scenarios) {
+    if (!is_compared(scenario, gate.plan)) continue;
+    const ScenarioComparison* compared =
+        gate.comparison
+            ? find_by(gate.comparison->scenarios, &ScenarioComparison::scenario, scenario.name)
+            : nullptr;
+    if (compared == nullptr || compared->outcome != Verdict::pass)
+      return {Verdict::unknown, Msg::gate_not_enough};
+    part.why = Msg::gate_as_good;
+  }
+  return part;
+}
+
+// Neither a check nor runs from before any change are a test of an upgrade.
+GatePart part_of_evidence(const GateReport& gate) {
+  const GatePlan& plan = gate.plan;
+  const bool has_comparison = std::ranges::any_of(
+      plan.scenarios, [&plan](const GateScenario& one) { return is_compared(one, plan); });
+  if (gate.trial) return {};
+  if (gate.rehearsal.state != RehearsalState::made && gate.faults_made == 0 &&
+      (plan.changes.empty() || !has_comparison))
+    return {Verdict::unknown, Msg::gate_untested};
+  if (plan.changes.empty()) return {Verdict::pass, Msg::gate_one_node};
+  return {Verdict::pass,
+          {Msg::gate_changed, {CountValue{plan.changes.size()}, UtcValue{plan.since_utc}}}};
+}
+
+// In the order in which a gate finds them out.
+std::vector<GatePart> parts_before_faults(const GateReport& gate) {
+  return {part_of_check(gate), part_of_trial(gate), part_of_rehearsal(gate.rehearsal)};
+}
+
+std::vector<Text> caveats_of(const GateReport& gate) {
+  const GatePlan& plan = gate.plan;
+  std::vector<Text> caveats = gate.trial ? trial_caveats(*gate.trial) : std::vector<Text>();
+  const auto names = [&plan](const auto& holds) {
+    return join(pluck(where(plan.scenarios, holds), &GateScenario::name), ", ");
+  };
+  if (const std::string now = names([](const GateScenario& one) { return one.violated_now > 0; });
+      !now.empty())
+    caveats.push_back({Msg::gate_violated, {now}});
+  if (const std::string before = names(
+          [](const GateScenario& one) { return one.violated_before > 0 && one.violated_now == 0; });
+      !before.empty())
+    caveats.push_back({Msg::gate_violated_before, {before}});
+  if (gate.outcome != Verdict::pass) return caveats;
+  if (gate.rehearsal.state == RehearsalState::refused)
+    caveats.emplace_back(Msg::gate_not_rehearsed);
+  if (!gate.trial && plan.changes.empty()) caveats.emplace_back(Msg::gate_no_upgrade_tested);
+  if (const std::string alone = names(
+          [&plan](const GateScenario& one) { return one.is_wanted && !is_compared(one, plan); });
+      !alone.empty() && !plan.changes.empty())
+    caveats.push_back({Msg::gate_not_compared, {alone}});
+  return caveats;
 }
 
 }  // namespace
 
-bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named,
-                 const NightChoice& nightly) {
-  if (scenario.is_suite()) return false;
-  return named.empty() ? nightly.takes(scenario) : contains(named, scenario.name);
-}
-
-std::optional<std::string> GatePlan::next_missing(std::size_t repeats) const {
-  const auto fewest =
-      std::ranges::min_element(scenarios, [](const GateScenario& one, const GateScenario& other) {
-        return one.now.size() < other.now.size();
-      });
-  if (fewest == scenarios.end() || fewest->now.size() >= repeats) return std::nullopt;
-  return fewest->name;
-}
-
-GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<RunSummary>& past,
-                   const Versions& today, const std::string& primary) {
-  GatePlan plan;
-  const auto wanted = [&scenarios](const RunSummary& run) {
-    return can_be_compared(run) && contains(scenarios, &Scenario::name, run.scenario);
-  };
-  const auto before = std::find_if(past.rbegin(), past.rend(), [&](const RunSummary& run) {
-    return wanted(run) && !versions_that_differ(versions_of_run(run), today).empty();
-  });
-  const Versions versions = before == past.rend() ? Versions() : versions_of_run(*before);
-  plan.changes = versions_that_differ(versions, today);
-  // Runs in the other direction show that there was an upgrade, but are no base for a comparison.
-  std::vector<RunSummary> alike = past;
-  std::erase_if(alike, [&primary](const RunSummary& run) { return !had_primary(run, primary); });
-  for (const Scenario& scenario : scenarios)
-    plan.scenarios.push_back({scenario.name,
-                              plan.upgraded() ? runs_before_upgrade(scenario, alike, versions)
-                                              : std::vector<std::string>(),
-                              newest_folders(proofs_of(scenario, alike, today), today)});
-  return plan;
+bool GateReport::is_held() const {
+  return std::ranges::any_of(parts_before_faults(*this),
+                             [](const GatePart& part) { return part.verdict != Verdict::pass; });
 }
 
 void judge_gate(GateReport& gate) {
-  const bool enough = !gate.plan.scenarios.empty() && !gate.plan.next_missing(gate.repeats);
-  if (!gate.may_be_touched())
-    gate.outcome =
-        gate.check.verdict() == LintOutcome::State::found ? Verdict::fail : Verdict::unknown;
-  else if (gate.trial && gate.is_held_by_trial())
-    gate.outcome = gate.trial->verdict;
-  else if (gate.comparison)
-    gate.outcome = gate.comparison->outcome;
-  else
-    gate.outcome = !gate.plan.upgraded() && enough ? Verdict::pass : Verdict::unknown;
+  std::vector<GatePart> parts = parts_before_faults(gate);
+  parts.push_back(part_of_faults(gate));
+  parts.push_back(part_of_evidence(gate));
+  gate.outcome = Verdict::pass;
+  for (const GatePart& part : parts) gate.outcome = merge(gate.outcome, part.verdict);
+  std::erase_if(parts, [&gate](const GatePart& part) { return part.verdict != gate.outcome; });
+  // What is left open is the reason why the later parts have not run.
+  if (gate.outcome == Verdict::unknown) parts.resize(1);
+  gate.why = {};
+  for (const GatePart& part : parts) gate.why = sentences(gate.why, part.why);
+  gate.caveats = caveats_of(gate);
 }
 
 }  // namespace ernstfall

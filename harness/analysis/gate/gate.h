@@ -1,5 +1,5 @@
-// gate: is a cluster at least as good after an upgrade as it was before? Says which runs apply, and
-// which are still needed. Before and after are told apart by the versions that runs record.
+// gate: the one answer about an upgrade. Says which runs were made on what is installed today, which
+// are still needed, and what the check, the trial, the rehearsal and those runs come to.
 //
 //   plan_gate -> the missing runs -> plan_gate -> judge_gate -> reports/render.h
 #pragma once
@@ -10,37 +10,62 @@
 
 #include "harness/analysis/check/lint.h"
 #include "harness/analysis/compare/comparison.h"
+#include "harness/analysis/gate/changes.h"
 #include "harness/analysis/night/choice.h"
 #include "harness/analysis/table/select.h"
 
 namespace ernstfall {
 
-// A gate runs the scenarios that are named, or else those of a nightly run, but never a suite.
+// The faults that are named, or else those of a nightly run, but never a suite.
 bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named,
                  const NightChoice& nightly = {});
 
 // Run folders that count, the newest last, at most kMaxGateRuns of each.
 struct GateScenario {
   std::string name;
-  std::vector<std::string> before;  // with the last versions that differ from today's
-  std::vector<std::string> now;     // with today's
+  bool is_wanted = true;  // else nobody has asked for it, but its runs can still speak against
+  std::vector<std::string> before = {};  // from before the latest change
+  std::vector<std::string> now = {};     // made on what is installed today
+  std::size_t violated_before = 0;
+  std::size_t violated_now = 0;
+
+  // With fewer earlier runs, a comparison could never end, for they cannot be made any more.
+  bool has_base(std::size_t repeats) const;
 };
 constexpr std::size_t kMaxGateRuns = 20;
 
 struct GatePlan {
-  std::vector<SettingChange> changes;  // empty: nothing was upgraded since the oldest run
+  std::size_t repeats = 0;  // wanted per scenario
   std::vector<GateScenario> scenarios;
+  std::vector<SettingChange> changes;
+  std::string since_utc;               // of the run that `changes` go back to; empty: there is none
+  bool since_lacks_inventory = false;  // so there may be more changes
 
-  bool upgraded() const { return !changes.empty(); }
-  // The scenario with the fewest runs, if it needs more.
-  std::optional<std::string> next_missing(std::size_t repeats) const;
+  // The wanted scenario with the fewest runs, if it needs more.
+  std::optional<std::string> next_missing() const;
 };
 
-// Pure. `past`: the runs of this cluster, the oldest first.
+// `past`: the runs of this cluster, the oldest first.
 GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<RunSummary>& past,
-                   const Versions& today, const std::string& primary = {});
+                   const Installed& today, std::size_t repeats, const std::string& primary = {});
 
-// It is shut if now is not the time, or if the cluster is worse than before.
+struct GateRehearsal {
+  enum class State {
+    none,     // the cluster has no standby, or its file turns the rehearsal off
+    due,      // but not made yet
+    refused,  // `why`
+    made,
+    earlier,  // by another command, on what is installed today
+  };
+  State state = State::none;
+  Verdict verdict = Verdict::unknown;
+  Text why = {};
+  std::string folder = {};
+};
+GateRehearsal rehearsal_for_gate(const RunSummary& run, GateRehearsal::State state);
+// The newest one with a result; State::none if there is none on what is installed today.
+GateRehearsal earlier_rehearsal(const std::vector<RunSummary>& past, const Installed& today);
+
 inline constexpr std::array<Named<Verdict>, 3> kGateVerdicts{{
     {Verdict::pass, "open", Msg::gate_open},
     {Verdict::fail, "shut", Msg::gate_shut},
@@ -49,18 +74,25 @@ inline constexpr std::array<Named<Verdict>, 3> kGateVerdicts{{
 
 struct GateReport {
   std::string cluster;
-  std::size_t repeats = 0;           // wanted per scenario
-  LintReport check;                  // whether the cluster may be touched now
+  LintReport check;
   std::optional<TrialResult> trial;  // none: no new version was named
+  std::string trial_folder;          // empty: it was not made
+  GateRehearsal rehearsal;
   GatePlan plan;
-  std::optional<ComparisonReport> comparison;  // none: nothing was upgraded, or nothing was run
-  Verdict outcome = Verdict::unknown;
+  Argv nodes_without_packages;
+  std::size_t faults_made = 0;                 // runs of this gate that count
+  std::string cost;                            // of the runs that are still to make, in English
+  std::optional<ComparisonReport> comparison;  // none: no scenario has runs on both sides
 
-  bool may_be_touched() const { return check.verdict() == LintOutcome::State::passed; }
-  bool is_held_by_trial() const { return trial && trial->verdict != Verdict::pass; }
+  Verdict outcome = Verdict::unknown;
+  Text why;
+  std::vector<Text> caveats;  // what has to stand in the headline
+
+  bool may_be_tested() const { return check.verdict() == LintOutcome::State::passed; }
+  // Whether anything has spoken against the upgrade, or has stayed open, before the faults.
+  bool is_held() const;
 };
-// Judges by the check, then by the trial, then by the comparison or by having enough runs to compare
-// with later.
+// The worst of all parts decides, and a go ahead needs a test.
 void judge_gate(GateReport& gate);
 
 }  // namespace ernstfall

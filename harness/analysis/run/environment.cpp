@@ -8,6 +8,7 @@
 #include <array>
 #include <set>
 
+#include "harness/execution/facts/inventory.h"
 #include "harness/execution/inject/journal.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/json.h"
@@ -99,7 +100,13 @@ void add_node_settings(const std::string& node, const nlohmann::json& sections, 
   add_drbd_options(prefix + "drbd-options ", text_of(sections, "drbd-options"), out);
   add_lines(prefix + "sysctl ", text_of(sections, "sysctls"), 1, ':', out);
   add_lines(prefix + "unit ", text_of(sections, "units"), 1, ' ', out);
-  add_lines(prefix + "mount ", text_of(sections, "mounts"), 2, ' ', out);
+  // The mounts of a pod are named after its id, which is new at each start.
+  const auto outlives_pods = [](const std::string& line) {
+    return !matches_glob("* */pods/*/volume*", line);
+  };
+  add_lines(prefix + "mount ",
+            join(where(split(text_of(sections, "mounts"), '\n'), outlives_pods), "\n"), 2, ' ',
+            out);
 }
 
 // The journal's record of every node before anything was touched.
@@ -108,7 +115,8 @@ Status add_initial_state(const fs::path& run_folder, Environment& out) {
   const nlohmann::json state = journal.before();
   if (state.empty() && !journal.initial_state.empty() && journal.initial_state != "{}")
     return fail_at(Errc::corrupt, run_folder.string(), "damaged initial state in its journal");
-  for (const auto& [node, sections] : state.items()) add_node_settings(node, sections, out);
+  // Runs of 1.4.0 and before have no inventory.
+  out.merge(cluster_environment(state, read_file(run_folder / kInventoryFile).value_or("")));
   return {};
 }
 
@@ -126,7 +134,8 @@ bool is_other_test(const std::string& key) {
 }
 
 int rank_of(const std::string& key) {
-  constexpr std::array<std::string_view, 3> kOrder{"version: ", "scenario: ", "cluster: "};
+  constexpr std::array<std::string_view, 4> kOrder{kVersionKey, kInventoryKey,
+                                                   "scenario: ", "cluster: "};
   for (std::size_t i = 0; i < kOrder.size(); ++i)
     if (key.starts_with(kOrder[i])) return static_cast<int>(i);
   return static_cast<int>(kOrder.size());
@@ -147,9 +156,6 @@ Text shown_values(const std::set<std::string>& values) {
   const std::vector<std::string> list(values.begin(), values.end());
   return elide(join(list, " | "), kMaxValueShown);
 }
-
-constexpr std::string_view kVersionKey = "version: ";
-constexpr std::string_view kNodeKey = "node: ";
 
 // "node: prod sysctl " of "node: prod sysctl vm.swappiness"; empty of anything else.
 std::string section_of(const std::string& key) {
@@ -188,6 +194,24 @@ Result<Environment> read_environment(const fs::path& run_folder) {
 
 void add_versions(Environment& environment, const std::map<std::string, std::string>& versions) {
   for (const auto& [name, version] : versions) environment["version: " + name] = version;
+}
+
+Environment cluster_environment(const Json& state, const std::string& inventory) {
+  Environment environment;
+  for (const auto& [node, sections] : state.items()) add_node_settings(node, sections, environment);
+  for (const auto& [group, digest] : inventory_digests(inventory))
+    environment[std::string(kInventoryKey) + group] = digest;
+  return environment;
+}
+
+Environment installed_part(const Environment& environment) {
+  Environment part;
+  for (const auto& [key, value] : environment)
+    if (key.starts_with(kVersionKey) || key.starts_with(kInventoryKey) ||
+        section_of(key).ends_with(" drbd-options "))
+      part.emplace_hint(part.end(), key, value);
+  part.erase("version: ernstfall");
+  return part;
 }
 
 Environment scenario_environment(const Scenario& scenario) {

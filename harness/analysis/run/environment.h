@@ -18,12 +18,21 @@ namespace ernstfall {
 // Key -> value. Keys begin with what they belong to:
 //   "version: drbd@prod"   "cluster: nodes.prod.address"   "scenario: faults.0.hold"
 //   "node: prod drbd-options resource r0.options.on-no-quorum"   "node: prod sysctls vm.swappiness"
+//   "inventory: package@prod", whose value is a digest of that group of the run's inventory
 using Environment = std::map<std::string, std::string>;
 
-// From cluster.yaml, scenario.yaml and the state of the nodes before the fault in journal.jsonl;
-// versions come with the report. Errors: a file is missing or damaged.
+// From cluster.yaml, scenario.yaml, the inventory and the state of the nodes before the fault in
+// journal.jsonl; versions come with the report. Errors: a file is missing or damaged.
 Result<Environment> read_environment(const std::filesystem::path& run_folder);
 void add_versions(Environment& environment, const std::map<std::string, std::string>& versions);
+// What a run that began now would record of the cluster. `state` is from state_to_json().
+Environment cluster_environment(const Json& state, const std::string& inventory);
+
+inline constexpr std::string_view kVersionKey = "version: ";
+inline constexpr std::string_view kNodeKey = "node: ";
+inline constexpr std::string_view kInventoryKey = "inventory: ";
+// The part that an upgrade changes: versions, inventory and DRBD's options.
+Environment installed_part(const Environment& environment);
 
 // The scenario's part of an environment, from a file and from a run. The two are equal if
 // every word and limit is the same.

@@ -2,24 +2,26 @@
 #include "harness/analysis/table/select.h"
 
 namespace ernstfall {
+namespace {
 
-Versions versions_of_run(const RunSummary& run) {
-  constexpr std::string_view kPrefix = "version: ";
-  const Environment& values = run.settings->values;
-  Versions versions;
-  for (auto at = values.lower_bound(std::string(kPrefix));
-       at != values.end() && at->first.starts_with(kPrefix); ++at)
-    versions[at->first.substr(kPrefix.size())] = at->second;
-  versions.erase("ernstfall");  // not part of the cluster
-  return versions;
+// A version that only one side has does not count: a node may have been down.
+bool versions_agree(const Versions& before, const Versions& now) {
+  return std::ranges::all_of(now, [&before](const auto& version) {
+    const auto known = before.find(version.first);
+    return known == before.end() || known->second == version.second;
+  });
 }
 
-std::vector<SettingChange> versions_that_differ(const Versions& before, const Versions& now) {
-  std::vector<SettingChange> changes;
-  for (const auto& [what, version] : now)
-    if (const auto known = before.find(what); known != before.end() && known->second != version)
-      changes.push_back({what, known->second, version});
-  return changes;
+}  // namespace
+
+Versions versions_of_run(const RunSummary& run) {
+  const Environment& values = run.settings->values;
+  Versions versions;
+  for (auto at = values.lower_bound(std::string(kVersionKey));
+       at != values.end() && at->first.starts_with(kVersionKey); ++at)
+    versions[at->first.substr(kVersionKey.size())] = at->second;
+  versions.erase("ernstfall");  // not part of the cluster
+  return versions;
 }
 
 Versions newest_versions(const std::vector<RunSummary>& past) {
@@ -47,8 +49,7 @@ std::vector<const RunSummary*> proofs_of(const Scenario& scenario,
     if (!run.counts || run.scenario != scenario.name) continue;
     const auto [known, is_new] = fits.try_emplace(run.settings.get());
     if (is_new)
-      known->second =
-          versions_that_differ(versions_of_run(run), today).empty() && is_made_of(run, scenario);
+      known->second = versions_agree(versions_of_run(run), today) && is_made_of(run, scenario);
     if (known->second) proofs.push_back(&run);
   }
   return proofs;

@@ -14,8 +14,6 @@ namespace ernstfall {
 using Versions = std::map<std::string, std::string>;  // "drbd@prod": "8.4.11"
 
 Versions versions_of_run(const RunSummary& run);
-// Ignores versions that only one side has: a node may have been down.
-std::vector<SettingChange> versions_that_differ(const Versions& before, const Versions& now);
 // From the newest run that recorded any.
 Versions newest_versions(const std::vector<RunSummary>& past);
 

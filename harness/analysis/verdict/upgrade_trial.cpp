@@ -117,6 +117,14 @@ TrialResult judge_trial(const History& history, const RunFacts& facts, const Fau
   return result;
 }
 
+std::vector<Text> trial_caveats(const TrialResult& trial) {
+  std::vector<Text> caveats;
+  if (trial.verdict != Verdict::pass) return caveats;
+  if (trial.rollback != Verdict::pass) caveats.emplace_back(Msg::gate_needs_backup);
+  if (!trial.all_users) caveats.emplace_back(Msg::gate_one_user);
+  return caveats;
+}
+
 const CheckType kUpgradeTrial{
     .name = "new-version",
     .summary = "a new version starts on a copy of the data, and keeps every file",

@@ -22,5 +22,7 @@ struct TrialResult {
 };
 
 TrialResult judge_trial(const History& history, const RunFacts& facts, const FaultStep& step);
+// What a trial that has passed has not shown, for those who read only the headline.
+std::vector<Text> trial_caveats(const TrialResult& trial);
 
 }  // namespace ernstfall

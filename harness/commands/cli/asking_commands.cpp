@@ -53,9 +53,9 @@ void add_limits(const Commands& commands) {
 }
 
 void add_try_upgrade(const Commands& commands) {
-  const auto [command, options] = commands.add<TrialSettings>(
+  const auto [command, options] = commands.add<GateSettings>(
       try_upgrade_on_cluster,
-      {"try-upgrade", "try a new version on a copy of the data, without an outage",
+      {"try-upgrade", "the part of `gate` that checks, and tries a new version on a copy",
        "--cluster home.yaml --image opencloudeu/opencloud:7.2.0 --yes",
        "0 go ahead, 1 stop or users noticed, 2 unknown", Dirt::possible});
   add_upgrade_options(*command, options->upgrade);

@@ -73,14 +73,15 @@ void add_night(const Commands& commands) {
 
 void add_gate(const Commands& commands) {
   const auto [command, options] = commands.add<GateSettings>(
-      gate_on_cluster, {"gate", "decide whether an upgrade may start or continue",
-                        "--cluster home.yaml --scenario kill-prod --dry-run",
+      gate_on_cluster, {"gate", "test whether an upgrade may start or continue",
+                        "--cluster home.yaml --image opencloudeu/opencloud:7.2.0 --yes",
                         "0 go ahead, 1 stop, 2 unknown", Dirt::possible});
-  add_run_options(*command, *options, "compare the existing runs and run nothing");
+  add_run_options(*command, *options, "judge what is known, and say what the tests would cost");
   add_primary_option(*command, options->consent);
   add_scenarios_option(*command, options->scenarios);
-  command->add_option("--scenario", options->wanted,
-                      "names or files (default: those tagged nightly)");
+  command->add_option(
+      "--scenario", options->wanted,
+      "faults to inject, by name or file (default: those that `nights.faults` allows)");
   command->add_option("--repeat", options->repeats, "runs per scenario, before and after")
       ->check(CLI::Range(std::size_t{1}, kMaxGateRuns))
       ->capture_default_str();
@@ -91,6 +92,7 @@ void add_gate(const Commands& commands) {
                     "compare although a scenario has changed since the runs before the upgrade");
   command->add_option("--to", options->to, "the version that you upgrade to, as for `check`");
   add_upgrade_options(*command, options->upgrade);
+  add_verbose_option(*command, options->output);
   add_language_option(*command, options->output.language);
   add_json_option(*command, options->output.json);
 }

@@ -1,4 +1,5 @@
-// gate_run: checks a cluster, makes the runs that are missing, and compares them with those from before an upgrade.
+// gate_run: checks a cluster, tries a new version, rehearses, makes the runs that are missing, and
+// compares them with those from before the latest change.
 #pragma once
 
 #include "harness/analysis/gate/gate.h"
@@ -7,19 +8,31 @@
 namespace ernstfall {
 
 struct GateSettings : RunRequest {
-  std::vector<std::string> wanted;  // scenarios; empty: those tagged nightly
+  std::vector<std::string> wanted;  // scenarios; empty: those that the cluster file allows at night
   std::size_t repeats = 5;
   CompareSettings compare;
   UpgradeOptions upgrade;
   std::vector<std::string> to;  // see parse_upgrade_target()
 };
 
-// None: a run has left the cluster dirty, and nothing was begun after it.
-Result<std::optional<GateReport>> run_gate(const Cluster& cluster, std::vector<Scenario> scenarios,
-                                           const GateSettings& settings,
-                                           const std::stop_token& stop);
+struct GateTests {
+  std::optional<PlannedTrial> trial = {};
+  std::optional<Scenario> rehearsal = {};
+  std::vector<Scenario> faults = {};
+  bool is_only_trial = false;  // it is then made whatever the check has found
+};
 
-// The whole of `ernstfall gate`. Call while the process still has one thread.
+struct GateResult {
+  GateReport report;
+  std::optional<MadeRun> trial = {};
+  std::optional<MadeRun> dirty = {};  // nothing was begun after it, and `report` has no answer
+};
+Result<GateResult> run_gate(const Cluster& cluster, GateTests tests, const GateSettings& settings,
+                            const std::stop_token& stop);
+
+// The whole of `ernstfall gate` and `ernstfall try-upgrade`. Call while the process still has one
+// thread.
 Result<ExitCode> gate_on_cluster(const GateSettings& settings);
+Result<ExitCode> try_upgrade_on_cluster(const GateSettings& settings);
 
 }  // namespace ernstfall

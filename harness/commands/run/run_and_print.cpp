@@ -15,12 +15,16 @@ Result<ExitCode> run_and_print(const Cluster& cluster, const Scenario& scenario,
   }
   if (scenario.is_suite()) return start_suite(cluster, scenario, request, stop);
   ERNSTFALL_TRY(const MadeRun made, run_once(cluster, scenario, request, stop));
+  return print_run(made, request.output);
+}
+
+ExitCode print_run(const MadeRun& made, const Output& output) {
   const RunReport& report = made.loaded.report;
-  request.output.print(report);
-  request.output.print_path(made.folder / "report.html");
-  if (made.found && !request.output.json) {
-    fmt::print(request.output.to, "\n");
-    request.output.print(*made.found);
+  output.print(report);
+  output.print_path(made.folder / "report.html");
+  if (made.found && !output.json) {
+    fmt::print(output.to, "\n");
+    output.print(*made.found);
   }
   if (report.verdict == RunVerdict::dirty)
     fmt::print(stderr, "next: {}\n",

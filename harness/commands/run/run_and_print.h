@@ -7,6 +7,8 @@ namespace ernstfall {
 
 Result<ExitCode> run_and_print(const Cluster& cluster, const Scenario& scenario,
                                const RunRequest& request, const std::stop_token& stop);
+// With what `check` has found after it, and how to heal it.
+ExitCode print_run(const MadeRun& made, const Output& output);
 // The worse of two outcomes: 3 > 1 > 2 > 0; an error that kept a run from starting beats a pass.
 ExitCode worse(ExitCode a, ExitCode b);
 

@@ -2,9 +2,6 @@
 #include "harness/commands/run/upgrade_trial.h"
 
 #include "harness/commands/launch/scenario_check.h"
-#include "harness/commands/launch/signals.h"
-#include "harness/commands/run/awake.h"
-#include "harness/commands/run/run_and_print.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/execution/rehearsal/trial/manifest.h"
 #include "harness/foundation/core/lists.h"
@@ -107,15 +104,6 @@ Result<PlannedTrial> plan_trial(const Cluster& cluster, const UpgradeOptions& up
   }
   ERNSTFALL_TRY(planned.scenario, trial_scenario(cluster, upgrade, request));
   return planned;
-}
-
-Result<ExitCode> try_upgrade_on_cluster(const TrialSettings& settings) {
-  ERNSTFALL_TRY(const Cluster cluster, open_as_it_stands(settings));
-  ERNSTFALL_TRY(const PlannedTrial planned, plan_trial(cluster, settings.upgrade, settings));
-  if (!settings.dry_run) ERNSTFALL_CHECK(check_consent(cluster, settings.consent));
-  const std::stop_token stop = stop_on_signals();
-  const auto awake = stay_awake();
-  return run_and_print(cluster, planned.scenario, planned.request, stop);
 }
 
 }  // namespace ernstfall

@@ -26,10 +26,4 @@ struct PlannedTrial {
 Result<PlannedTrial> plan_trial(const Cluster& cluster, const UpgradeOptions& upgrade,
                                 const RunRequest& request);
 
-struct TrialSettings : RunRequest {
-  UpgradeOptions upgrade;
-};
-// The whole of `ernstfall try-upgrade`. Call while the process still has one thread.
-Result<ExitCode> try_upgrade_on_cluster(const TrialSettings& settings);
-
 }  // namespace ernstfall

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "harness/execution/facts/cluster_facts.h"
+#include "harness/execution/facts/inventory.h"
 #include "harness/execution/inject/executor.h"
 
 namespace ernstfall {
@@ -47,6 +48,9 @@ Result<UserPath> read_path(const NodeSet& nodes, const std::string& primary,
                            const std::stop_token& stop);
 // Of the first node that can ask the API, also where the service runs in no pod.
 NodeFacts read_api_lists(const NodeSet& nodes, const std::stop_token& stop);
+// `state` is a run's fingerprint. Kubernetes is asked unless `path` has its lists.
+Inventory read_inventory(const NodeSet& nodes, const ClusterFacts& state, const UserPath& path,
+                         const std::stop_token& stop);
 // Adds what the API does not know: where the service's name leads, and which folders the nodes lack.
 void complete_path(UserPath& path, const NodeSet& nodes, const std::stop_token& stop);
 

@@ -43,6 +43,15 @@ NodeFacts read_api_lists(const NodeSet& nodes, const std::stop_token& stop) {
   return {"", fail(Errc::unreachable, "no node could ask the API")};
 }
 
+Inventory read_inventory(const NodeSet& nodes, const ClusterFacts& state, const UserPath& path,
+                         const std::stop_token& stop) {
+  const bool has_api = std::ranges::any_of(
+      state.nodes, [](const NodeFacts& node) { return node.text("kubernetes").has_value(); });
+  if (path.lists || !has_api) return inventory_of(state, path.lists.get());
+  const NodeFacts lists = read_api_lists(nodes, stop);
+  return inventory_of(state, &lists);
+}
+
 void complete_path(UserPath& path, const NodeSet& nodes, const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   if (cluster.service && !cluster.service->has_client() && cluster.service->resolve_address.empty())

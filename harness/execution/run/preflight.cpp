@@ -281,6 +281,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
     result.path = std::move(*path);
   else
     result.path.unread = {to_string(path.error())};
+  result.inventory = read_inventory(nodes, result.state, result.path, stop);
   if (scenario.attended) ERNSTFALL_CHECK(check_failback(result.path, cluster, *scenario.attended));
   result.standpoint = find_standpoint(nodes, scenario, result.state,
                                       own_machine(nodes.world(), runs_root, stop), stop);

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/execution/facts/inventory.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/execution/inject/executor.h"
 #include "harness/execution/path/path.h"
@@ -66,6 +67,7 @@ struct PreflightResult {
   std::vector<std::string> canaries;            // in words: where each block canary will write
   ClusterFacts state;                           // before anything was touched
   std::map<std::string, std::string> versions;  // "kernel@prod", "drbd@prod", "k3s@prod" ...
+  Inventory inventory;
   std::map<std::string, std::string> settings;  // see recovery_settings.h
 
   std::set<std::string> kubernetes_nodes() const;

@@ -160,6 +160,8 @@ Status open_run(RunContext& run) {
   ERNSTFALL_CHECK(run.journal->record(
       "initial-state",
       {{"state", state_to_json(run.plan.state).dump()}, {"found", run.plan.found}}));
+  ERNSTFALL_CHECK(
+      write_file_atomic(run.folder / kInventoryFile, inventory_text(run.plan.inventory)));
   ERNSTFALL_TRY(run.history, HistoryWriter::create(run.folder / "history", run.id(), run.clock));
   run.board.emplace(*run.history);
   if (run.scenario.stop_when.service_error_rate)

@@ -14,7 +14,7 @@ using report_testing::assembled;
 using testing::HasSubstr;
 using testing::Not;
 
-void expect_headline(Verdict rollback, bool all_users, const std::string& words) {
+void expect_headline(Verdict rollback, bool all_users, const std::string& caveats) {
   TrialResult trial;
   trial.verdict = Verdict::pass;
   trial.rollback = rollback;
@@ -23,20 +23,22 @@ void expect_headline(Verdict rollback, bool all_users, const std::string& words)
   run.trial = trial;
   GateReport gate;
   gate.trial = trial;
-  gate.outcome = Verdict::pass;
-  for (const Document& page : {page_of(run, {}), page_of(gate, {})}) {
-    EXPECT_EQ(page.finding.word.english(), words);
+  judge_gate(gate);
+  for (const auto& [page, word] :
+       {std::pair{page_of(run, {}), "WORKS ON A COPY"}, {page_of(gate, {}), "GO AHEAD"}}) {
+    EXPECT_EQ(page.finding.word.english(), word + caveats);
     EXPECT_EQ(page.finding.tone == Tone::good, rollback == Verdict::pass);
   }
-  gate.outcome = Verdict::fail;
+  gate.trial->verdict = Verdict::fail;
+  judge_gate(gate);
   EXPECT_EQ(page_of(gate, {}).finding.word.english(), "STOP");
 }
 
 TEST(Caveats, AGoAheadSaysWhatTheTrialHasNotShown) {
-  expect_headline(Verdict::pass, true, "GO AHEAD");
-  expect_headline(Verdict::fail, true, "GO AHEAD (only with a backup)");
-  expect_headline(Verdict::pass, false, "GO AHEAD (tried for one user)");
-  expect_headline(Verdict::unknown, false, "GO AHEAD (only with a backup; tried for one user)");
+  expect_headline(Verdict::pass, true, "");
+  expect_headline(Verdict::fail, true, " (only with a backup)");
+  expect_headline(Verdict::pass, false, " (tried for one user)");
+  expect_headline(Verdict::unknown, false, " (only with a backup; tried for one user)");
 }
 
 TEST(Caveats, TheLossFigureSaysThatStoppingAVirtualMachineIsGentle) {

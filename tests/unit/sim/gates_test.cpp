@@ -23,7 +23,8 @@ class Upgrades : public Simulation {
     auto settings = request<GateSettings>();
     settings.dry_run = dry_run;
     faults = 0;
-    as_harness([&] { report = run_gate(cluster, with_gated(), settings, {}).value().value(); });
+    as_harness(
+        [&] { report = run_gate(cluster, {.faults = with_gated()}, settings, {}).value().report; });
     return {report.outcome, faults};
   }
 
@@ -44,7 +45,7 @@ TEST(SimulatedGate, StopsAnUpgradeThatSlowsRecoveryAndLetsTheNextOnePass) {
     Upgrades home;
     EXPECT_EQ(home.gate(true), std::pair(Verdict::unknown, 0));
     EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
-    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 0));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::unknown, 0)) << "nothing has changed or was tested";
     home.model.traits = {.service_start = 11s, .kernel = "6.2.0"};
     EXPECT_EQ(home.gate(), std::pair(Verdict::fail, 5));
     EXPECT_EQ(home.report.comparison.value().outcome, Verdict::fail);
@@ -52,6 +53,36 @@ TEST(SimulatedGate, StopsAnUpgradeThatSlowsRecoveryAndLetsTheNextOnePass) {
                 ::testing::ElementsAre("6.2.0", "6.2.0", "6.2.0"));
     home.model.traits = {.kernel = "6.2.1"};
     EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
+  });
+}
+
+TEST(SimulatedGate, TestsAgainAfterANewLibrary) {
+  in_simulated_time(1, [] {
+    Upgrades home;
+    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
+    home.model.traits.libc = "2.36-10";
+    EXPECT_EQ(home.gate(true), std::pair(Verdict::unknown, 0));
+    EXPECT_THAT(home.report.cost, ::testing::HasSubstr("5 of kill-service"));
+    EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
+    EXPECT_THAT(pluck(home.report.plan.changes, &SettingChange::what),
+                ::testing::Contains("package libc6@prod"));
+    EXPECT_EQ(home.report.comparison.value().outcome, Verdict::pass);
+  });
+}
+
+TEST(SimulatedGate, EndsWhenTheClusterChangesUnderIt) {
+  in_simulated_time(1, [] {
+    Upgrades home;
+    home.world.on_order = [&home](const Machine&, const std::string& order) {
+      if (order == "apply kill") home.model.traits.libc = std::to_string(++home.faults);
+    };
+    home.as_harness([&home] {
+      const auto gate =
+          run_gate(home.cluster, {.faults = {home.gated}}, home.request<GateSettings>(), {});
+      ASSERT_FALSE(gate);
+      EXPECT_THAT(gate.error().what, ::testing::HasSubstr("package libc6@prod"));
+    });
+    EXPECT_EQ(home.faults, 2);
   });
 }
 

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "embedded/run.h"
+#include "harness/execution/facts/inventory.h"
 #include "harness/execution/run/state/footprint.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
@@ -21,6 +22,7 @@ constexpr Nanos kAskReplicasMax = std::chrono::seconds(20);  // scaled
 constexpr Nanos kWriteMax = std::chrono::seconds(5);         // scaled
 // Scaled, and longer than state.sh waits for Kubernetes, or a silent API would look like a slow node.
 constexpr Nanos kAskAllMax = std::chrono::seconds(30);
+constexpr std::size_t kStateMaxBytes = 8U << 20U;  // a node can have ten thousand packages
 
 // The sections that tell a version, each with its name in reports.
 constexpr std::array<std::pair<const char*, const char*>, 7> kVersionSections{
@@ -32,11 +34,12 @@ constexpr std::array<std::pair<const char*, const char*>, 7> kVersionSections{
      {"kubernetes-version", "kubernetes"},
      {"virtualization", "virtualization"}}};
 
-// Versions, what belongs to the current run, and what only the guards and the price need.
+// What is installed, what belongs to the current run, and what only the guards and the price need.
 bool is_never_residue(const std::string& section) {
   return contains(
              kVersionSections, [](const auto& one) { return one.first; }, section) ||
-         contains(Argv{"canaries", "lock", "events2", "all-drbd-options", "addresses"}, section);
+         contains(Argv{"canaries", "lock", "events2", "all-drbd-options", "addresses"}, section) ||
+         is_inventory_section(section);
 }
 
 ClusterFacts observe_nodes(const NodeSet& nodes, const std::set<std::string>& names,
@@ -48,12 +51,20 @@ ClusterFacts observe_nodes(const NodeSet& nodes, const std::set<std::string>& na
   const auto resource_on = [&cluster](const std::string& name) {
     return cluster.runs_drbd(name) ? cluster.drbd->resource : "";
   };
+  const ServiceConfig service = cluster.service.value_or(ServiceConfig());
+  const Argv containers = service.containers ? service.containers->names : Argv();
   const Argv sorted(names.begin(), names.end());
   const auto printed = in_parallel(sorted, [&](const std::string& name) -> Result<std::string> {
     RemoteCommand command;
-    command.argv = {"sh", "-s", kDepths.at(static_cast<std::size_t>(depth)), resource_on(name),
-                    std::to_string(write_seconds)};
+    command.argv = {"sh",
+                    "-s",
+                    kDepths.at(static_cast<std::size_t>(depth)),
+                    resource_on(name),
+                    std::to_string(write_seconds),
+                    join(service.units, " "),
+                    join(containers, " ")};
     command.stdin_text = with_time_scale(embedded::state_state_sh, cluster.time_scale);
+    command.max_output_bytes = kStateMaxBytes;
     const auto result = nodes.remote(name)->exec(command, deadline, stop);
     // The fingerprint is taken before any fault, so none explains the delay.
     if (!result && result.error().code == Errc::timeout && depth == StateDepth::fingerprint)
@@ -142,12 +153,16 @@ std::map<std::string, std::string> versions_of(const ClusterFacts& state) {
   return versions;
 }
 
-Result<std::map<std::string, std::string>> ask_versions(const NodeSet& nodes,
-                                                        const std::stop_token& stop) {
-  const ClusterFacts state = observe_cluster(nodes, StateDepth::fingerprint, stop);
+Result<ClusterFacts> ask_fingerprint(const NodeSet& nodes, const std::stop_token& stop) {
+  ClusterFacts state = observe_cluster(nodes, StateDepth::fingerprint, stop);
   for (const NodeFacts& node : state.nodes)
     if (!node.whole) return fail(Errc::unreachable, "{}: {}", node.node, node.whole.error().what);
-  return versions_of(state);
+  return state;
+}
+
+Result<std::map<std::string, std::string>> ask_versions(const NodeSet& nodes,
+                                                        const std::stop_token& stop) {
+  return ask_fingerprint(nodes, stop).map(versions_of);
 }
 
 json state_to_json(const ClusterFacts& state) {

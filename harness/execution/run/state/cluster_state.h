@@ -21,7 +21,7 @@ constexpr const char* kIfOnlySlow =
 // replicas: DRBD alone, on the nodes that run it: a light query for a recovering cluster. health:
 // also failed units and our marks, on every node. fingerprint: also everything that a fault could
 // leave behind (links, qdiscs, filters, nft rules, mounts, device-mapper tables, sysctls, masked
-// and active units), and the versions. proof: instead of those, whether each mounted volume still
+// and active units), versions and inventory. proof: instead of those, whether each mounted volume
 // is writable, which only a write can tell. writes: that alone. These two are not read-only.
 enum class StateDepth { replicas, writes, health, fingerprint, proof };
 
@@ -58,7 +58,8 @@ std::string redundancy_trouble(const ClusterFacts& state, const Cluster& cluster
 nlohmann::json state_to_json(const ClusterFacts& state);
 // "kernel@prod", "drbd@prod", "k3s@prod" ...
 std::map<std::string, std::string> versions_of(const ClusterFacts& state);
-// The same, queried now. Errc::unreachable if a node does not answer.
+// Both are Errc::unreachable if a node does not answer.
+Result<ClusterFacts> ask_fingerprint(const NodeSet& nodes, const std::stop_token& stop);
 Result<std::map<std::string, std::string>> ask_versions(const NodeSet& nodes,
                                                         const std::stop_token& stop);
 

@@ -1,11 +1,13 @@
 #!/bin/sh
 # state: a node's state, section by section. $1 replicas, writes, health, fingerprint or proof (cluster_state.h); $2 the
-# resource of DRBD, empty where the node runs none; $3 seconds for a write. It starts as few programs as it can, and leaves
-# sorting and choosing to us: it runs beside the service, also on a node that is slow or recovering.
+# resource of DRBD, empty where the node runs none; $3 seconds for a write; $4 and $5 the service's units and containers.
+# It starts as few programs as it can, and leaves sorting and choosing to us: it runs beside the service, also on a node
+# that is slow or recovering.
 . ../../../foundation/node_scripts/volume.sh
 . ../../faults/docker/boot_id.sh
 . ../../../foundation/node_scripts/secret.sh
 . ../../../foundation/node_scripts/present.sh
+. ../../facts/inventory.sh
 
 # The service goes first: to look at a slow node must not be what slows it. Not last: where a processor never rests, the
 # last get a hundredth of it, and we no answer.
@@ -116,6 +118,7 @@ if [ "$depth" = fingerprint ]; then # what the node consists of: asked once
   if has_drbd; then echo '== all-drbd-options'; drbdsetup show 2>/dev/null | without_secret; fi
   echo '== os'; ( . /etc/os-release; echo "$PRETTY_NAME" ) 2>/dev/null
   echo '== drbdadm'; [ ! -e /etc/drbd.conf ] || drbdadm --version 2>/dev/null </dev/null
+  tell_inventory "${4:-}" "${5:-}"
   echo '== virtualization'; systemd-detect-virt 2>/dev/null
   echo '== k3s-version'
   for program in k3s rke2 k0s kubelet; do

@@ -1,14 +1,20 @@
-// gate_test: which runs are before an upgrade and which after it, and what that comes to.
+// gate_test: which runs are before a change and which after it, and what that comes to.
 #include "harness/analysis/gate/gate.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace ernstfall {
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/lists.h"
+#include "tests/mocks/temp_folder.h"
+
+namespace ernstfall::gate_test {
 namespace {
 
 using testing::ElementsAre;
+using testing::HasSubstr;
 using testing::IsEmpty;
+using State = GateRehearsal::State;
 
 constexpr const char* kOld = "8.4.11";
 constexpr const char* kNew = "8.4.12";
@@ -19,19 +25,53 @@ Scenario gated(const std::string& name) {
   return scenario;
 }
 
+Inventory usual() {
+  return {{"package@prod", {{"libc6", "2.36-9"}, {"openssl", "3.0.15"}}},
+          {"image", {{"default/deployment/cloud/cloud", "sha256:aa"}}}};
+}
+
+Environment made_on(const std::string& drbd, const Inventory& inventory) {
+  Environment values = cluster_environment(Json::object(), inventory_text(inventory));
+  add_versions(values, {{"drbd@prod", drbd}, {"os@prod", "Debian 12"}});
+  return values;
+}
+
 RunSummary run(const std::string& id, const std::string& scenario, const std::string& drbd,
-               bool counts = true) {
+               const Inventory& inventory = usual()) {
   RunSummary run;
   run.folder = id;
   run.scenario = scenario;
-  run.counts = counts;
+  run.started_utc = "2027-01-01T02:00:00Z";
+  run.counts = true;
+  run.verdict = RunVerdict::pass;
   Environment settings = scenario_environment(gated(scenario));
-  if (!drbd.empty())
-    settings.insert({{"version: drbd@prod", drbd}, {"version: os@prod", "Debian 12"}});
+  settings.merge(made_on(drbd, inventory));
   run.settings = make_settings(settings);
   return run;
 }
-const Versions kToday{{"drbd@prod", kNew}, {"os@prod", "Debian 12"}, {"k3s@load", "1.30"}};
+
+Installed today(const Inventory& inventory = usual()) {
+  return {made_on(kNew, inventory), inventory};
+}
+
+GateReport judged(const std::vector<RunSummary>& past, const std::vector<Scenario>& wanted,
+                  State rehearsal = State::made, std::optional<Verdict> compared = {}) {
+  GateReport gate;
+  gate.rehearsal = {rehearsal, Verdict::pass};
+  gate.plan = plan_gate(wanted, past, today(), 1);
+  if (compared) {
+    ScenarioComparison kill;
+    kill.scenario = "kill";
+    kill.outcome = *compared;
+    add_scenario(gate.comparison.emplace(), kill);
+  }
+  judge_gate(gate);
+  return gate;
+}
+
+Argv caveats(const GateReport& gate) {
+  return pluck(gate.caveats, &Text::english);
+}
 
 TEST(Gate, RunsTheNamedScenariosOrElseTheNightlyOnes) {
   Scenario nightly = gated("kill");
@@ -48,11 +88,11 @@ TEST(Gate, RunsTheNamedScenariosOrElseTheNightlyOnes) {
 }
 
 TEST(Gate, TellsBeforeAndAfterByTheVersions) {
-  const std::vector<RunSummary> past{run("1", "kill", "8.4.10"), run("2", "kill", kOld),
-                                     run("3", "fill", kOld),     run("4", "kill", kOld, false),
-                                     run("5", "kill", kNew),     run("6", "kill", "")};
-  const GatePlan plan = plan_gate({gated("kill"), gated("fill")}, past, kToday);
-  ASSERT_TRUE(plan.upgraded());
+  std::vector<RunSummary> past{run("1", "kill", "8.4.10"), run("2", "kill", kOld),
+                               run("3", "fill", kOld), run("4", "kill", kOld),
+                               run("5", "kill", kNew)};
+  past[3].counts = false;
+  GatePlan plan = plan_gate({gated("kill"), gated("fill")}, past, today(), 1);
   ASSERT_EQ(plan.changes.size(), 1U);
   EXPECT_EQ(plan.changes[0].what, "drbd@prod");
   EXPECT_EQ(plan.changes[0].before, kOld);
@@ -61,54 +101,124 @@ TEST(Gate, TellsBeforeAndAfterByTheVersions) {
   EXPECT_THAT(plan.scenarios[0].now, ElementsAre("5"));
   EXPECT_THAT(plan.scenarios[1].before, ElementsAre("3"));
   EXPECT_THAT(plan.scenarios[1].now, IsEmpty());
-  EXPECT_EQ(plan.next_missing(1), "fill");
-  EXPECT_EQ(plan.next_missing(2), "fill") << "the one with the fewest first";
+  EXPECT_EQ(plan.next_missing(), "fill");
+  plan = plan_gate({gated("kill"), gated("fill")}, past, today(), 2);
+  EXPECT_EQ(plan.next_missing(), "fill") << "the one with the fewest first";
+  EXPECT_THAT(plan.scenarios[0].before, ElementsAre("1", "2")) << "one state has too few";
 }
 
-TEST(Gate, AnotherScenarioSaysNothingOfAnUpgrade) {
-  EXPECT_FALSE(plan_gate({gated("kill")}, {run("1", "fill", kOld)}, kToday).upgraded());
-}
-
-TEST(Gate, BeforeAnUpgradeItIsOpenWithEnoughRuns) {
-  GateReport gate;
-  gate.repeats = 2;
-  gate.plan = plan_gate({gated("kill")}, {run("1", "kill", kNew)}, kToday);
-  judge_gate(gate);
-  EXPECT_EQ(gate.outcome, Verdict::unknown);
-  gate.plan = plan_gate({gated("kill")}, {run("1", "kill", kNew), run("2", "kill", kNew)}, kToday);
-  judge_gate(gate);
-  EXPECT_EQ(gate.outcome, Verdict::pass);
-}
-
-TEST(Gate, ACheckThatDidNotPassOutweighsAGoodComparison) {
-  LintRule rule{};
-  rule.id = "drbd.broken";
-  rule.severity = LintSeverity::error;
-  for (const auto& [state, expected] : {std::pair{LintOutcome::State::found, Verdict::fail},
-                                        {LintOutcome::State::unknown, Verdict::unknown},
-                                        {LintOutcome::State::passed, Verdict::pass}}) {
-    GateReport gate;
-    gate.comparison.emplace().outcome = Verdict::pass;
-    gate.check.outcomes.emplace_back(rule, Look(ClusterFacts())).state = state;
-    judge_gate(gate);
-    EXPECT_EQ(gate.outcome, expected);
+TEST(Gate, ListsEveryChangeAndCountsNoRunFromBeforeIt) {
+  const testing_support::TempFolder folder;
+  ASSERT_TRUE(write_file_atomic(folder.path() / kInventoryFile, inventory_text(usual())));
+  const RunSummary earlier = run(folder.path().string(), "kill", kNew);
+  const std::vector<std::array<std::string, 4>> cases{
+      {"package@prod", "libc6", "2.36-10", "package libc6@prod"},
+      {"package@prod", "nginx", "1.22", "package nginx@prod"},
+      {"package@prod", "openssl", "", "package openssl@prod"},
+      {"package@new", "bash", "5", "package bash@new"},
+      {"file@prod", "/etc/fstab", "1f", "file /etc/fstab@prod"},
+      {"image", "default/deployment/cloud/cloud", "sha256:bb",
+       "image default/deployment/cloud/cloud"}};
+  for (const auto& [group, name, value, what] : cases) {
+    Inventory now = usual();
+    now[group][name] = value;
+    if (value.empty()) now[group].erase(name);
+    const GatePlan plan = plan_gate({gated("kill")}, {earlier}, today(now), 1);
+    ASSERT_THAT(pluck(plan.changes, &SettingChange::what), ElementsAre(what));
+    EXPECT_EQ(plan.changes[0].now, value);
+    EXPECT_THAT(plan.scenarios[0].now, IsEmpty()) << what;
   }
+  EXPECT_FALSE(plan_gate({gated("kill")}, {earlier}, today(), 1).next_missing());
+}
+
+TEST(Gate, ARunWhoseFolderIsGoneStillShowsThatSomethingHasChanged) {
+  Inventory now = usual();
+  now["package@prod"]["libc6"] = "2.36-10";
+  const GatePlan plan = plan_gate({}, {run("", "rehearsal", kNew)}, today(now), 1);
+  EXPECT_THAT(pluck(plan.changes, &SettingChange::what), ElementsAre("package@prod"));
+}
+
+TEST(Gate, ARunWithoutAnInventoryIsOnlyABase) {
+  const GatePlan plan = plan_gate({gated("kill")}, {run("1", "kill", kNew, {})}, today(), 1);
+  EXPECT_THAT(plan.scenarios[0].before, ElementsAre("1"));
+  EXPECT_THAT(plan.scenarios[0].now, IsEmpty());
+  EXPECT_THAT(plan.changes, IsEmpty());
+  EXPECT_TRUE(plan.since_lacks_inventory);
+}
+
+TEST(Gate, WithoutAChangeAndANewTestItIsNotOpen) {
+  const std::vector<RunSummary> past{run("1", "kill", kNew)};
+  for (const State rehearsal : {State::none, State::due, State::refused, State::earlier})
+    EXPECT_EQ(judged(past, {gated("kill")}, rehearsal).outcome, Verdict::unknown);
+  const GateReport rehearsed = judged(past, {gated("kill")});
+  EXPECT_EQ(rehearsed.outcome, Verdict::pass);
+  EXPECT_THAT(caveats(rehearsed), ElementsAre("no upgrade was tested"));
+  EXPECT_EQ(judged({}, {gated("kill")}).outcome, Verdict::unknown) << "a run is missing";
+}
+
+TEST(Gate, AViolationStandsInTheHeadline) {
+  std::vector<RunSummary> past{run("1", "kill", kOld), run("2", "kill", kNew),
+                               run("3", "kill", kNew)};
+  const auto headline = [&past] {
+    return caveats(judged(past, {gated("kill")}, State::made, Verdict::pass));
+  };
+  EXPECT_THAT(headline(), IsEmpty());
+  past[0].verdict = RunVerdict::violated;
+  EXPECT_THAT(headline(), ElementsAre("VIOLATED before the change: kill"));
+  past[1].verdict = RunVerdict::violated;
+  EXPECT_THAT(headline(), ElementsAre("VIOLATED: kill"));
+  past[1].counts = false;
+  EXPECT_THAT(headline(), ElementsAre("VIOLATED: kill")) << "the repeat does not hide it";
+  EXPECT_THAT(caveats(judged(past, {})), ElementsAre("VIOLATED: kill")) << "nor not naming it";
 }
 
 TEST(Gate, AfterAnUpgradeTheComparisonDecides) {
-  GateReport gate;
-  gate.repeats = 1;
-  gate.plan = plan_gate({gated("kill")}, {run("1", "kill", kOld), run("2", "kill", kNew)}, kToday);
-  judge_gate(gate);
-  EXPECT_EQ(gate.outcome, Verdict::unknown) << "nothing was compared";
-  for (const auto& [compared, expected] : {std::pair{Verdict::fail, Verdict::fail},
-                                           {Verdict::pass, Verdict::pass},
-                                           {Verdict::unknown, Verdict::unknown}}) {
-    gate.comparison.emplace().outcome = compared;
-    judge_gate(gate);
-    EXPECT_EQ(gate.outcome, expected);
+  const std::vector<RunSummary> past{run("1", "kill", kOld), run("2", "kill", kNew)};
+  EXPECT_EQ(judged(past, {gated("kill")}).outcome, Verdict::unknown) << "nothing was compared";
+  for (const Verdict compared : {Verdict::fail, Verdict::pass, Verdict::unknown}) {
+    EXPECT_EQ(judged(past, {gated("kill")}, State::none, compared).outcome, compared);
+    EXPECT_EQ(judged(past, {}, State::made, compared).outcome,
+              compared == Verdict::fail ? Verdict::fail : Verdict::pass)
+        << "a regression counts although its fault is not named";
   }
 }
 
+TEST(Gate, AFaultWithoutEarlierRunsIsSaidNotToBeCompared) {
+  const GateReport gate = judged({run("1", "fill", kOld), run("2", "kill", kNew)}, {gated("kill")});
+  EXPECT_EQ(gate.outcome, Verdict::pass);
+  EXPECT_THAT(caveats(gate), ElementsAre("too few earlier runs to compare kill"));
+  EXPECT_THAT(gate.why.english(), testing::Not(HasSubstr("as good as before")));
+}
+
+TEST(Gate, TheWorstOfCheckTrialAndRehearsalDecides) {
+  LintRule rule{};
+  rule.id = "drbd.broken";
+  rule.severity = LintSeverity::error;
+  constexpr std::array kAll{Verdict::pass, Verdict::unknown, Verdict::fail};
+  for (const auto& [state, checked] : {std::pair{LintOutcome::State::found, Verdict::fail},
+                                       {LintOutcome::State::unknown, Verdict::unknown},
+                                       {LintOutcome::State::passed, Verdict::pass}})
+    for (const Verdict tried : kAll)
+      for (const Verdict rehearsed : kAll) {
+        GateReport gate = judged({run("1", "kill", kOld), run("2", "kill", kNew)}, {gated("kill")},
+                                 State::made, Verdict::pass);
+        gate.check.outcomes.emplace_back(rule, Look(ClusterFacts())).state = state;
+        gate.trial.emplace().verdict = tried;
+        gate.rehearsal.verdict = rehearsed;
+        judge_gate(gate);
+        EXPECT_EQ(gate.outcome, merge(merge(checked, tried), rehearsed));
+        EXPECT_EQ(gate.is_held(), gate.outcome != Verdict::pass);
+      }
+}
+
+TEST(Gate, AFailedRehearsalHoldsUntilSomethingChanges) {
+  RunSummary failed = run("1", "rehearsal", kNew);
+  failed.rehearsal.emplace();
+  failed.verdict = RunVerdict::violated;
+  EXPECT_EQ(earlier_rehearsal({failed}, today()).verdict, Verdict::fail);
+  EXPECT_EQ(earlier_rehearsal({failed}, today({})).state, State::none);
+  EXPECT_THAT(plan_gate({}, {failed}, today(), 1).scenarios, IsEmpty()) << "it is no fault";
+}
+
 }  // namespace
-}  // namespace ernstfall
+}  // namespace ernstfall::gate_test

@@ -74,10 +74,18 @@ TEST_F(NightsKey, AGateCrashesANodeWithoutASwitchOnlyByName) {
   const std::string text = read_file("scenarios/kill-prod.yaml").value();
   write("home/scenarios/cut-mirror.yaml", replace_all(text, "{primary}", "{standby}"));
   const auto plan = [this](const Argv& command) {
-    return dry_run("scenarios: [kill-prod, cut-mirror]", command).out;
+    return dry_run("faults: weekly, scenarios: [kill-prod, cut-mirror]", command).out;
   };
   EXPECT_THAT(plan({"gate"}), AllOf(HasSubstr("kill-prod"), Not(HasSubstr("cut-mirror"))));
   EXPECT_THAT(plan({"gate", "--scenario", "cut-mirror"}), HasSubstr("cut-mirror"));
+}
+
+TEST_F(NightsKey, AGateInjectsOnlyFaultsThatAreAllowedOrNamed) {
+  for (const char* nights : {"", "faults: never", "scenarios: [kill-prod]"})
+    EXPECT_THAT(dry_run(nights, {"gate"}).out,
+                AllOf(HasSubstr("1 run, without a fault"), Not(HasSubstr("kill-prod"))));
+  EXPECT_THAT(dry_run("", {"gate", "--scenario", "kill-prod"}).out,
+              AllOf(HasSubstr("6 runs, with 5 of kill-prod"), HasSubstr("users")));
 }
 
 TEST_F(NightsKey, HoldsForAFolderOnTheCommandLine) {

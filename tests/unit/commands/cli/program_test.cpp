@@ -146,7 +146,7 @@ service: {url: "https://cloud.test/", user: tester, password: {env: HOME})";
 // Nobody is told that a cluster is fine because nothing was tried on it.
 TEST_F(Program, NothingToRunIsAnErrorThatSaysWhy) {
   const auto cluster = [this](const std::string& node) {
-    return write("c.yaml", "cluster: home\nnodes:\n  " + node +
+    return write("c.yaml", "cluster: home\nnights: {faults: nightly}\nnodes:\n  " + node +
                                ": {address: 192.0.2.11, ssh: {transport: local}}\n")
         .string();
   };
