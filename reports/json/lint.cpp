@@ -17,7 +17,7 @@ auto place_fields(const char* what) {
 
 void rule_outcome_fields(JsonFields& fields, const LintOutcome& outcome) {
   fields("rule", outcome.rule->id);
-  fields("severity", lint_severity_name(outcome.rule->severity));
+  fields("severity", lint_severity_name(outcome.severity));
   fields("state", lint_state_name(outcome.state));
   fields("title", Text(outcome.rule->title));
   fields("why", Text(outcome.explanation()));
@@ -64,6 +64,7 @@ void findings_fields(JsonFields& fields, const LintReport& report) {
   fields("path", Json(json_of(report.path.hops)));  // with sorted keys, as a history has them
   fields("unrecognised", report.path.unrecognised);
   fields("losses", report.losses, node_loss_fields);
+  fields.only_if(!report.rollout.empty(), "rollout", report.rollout);
   fields("rules", report.outcomes, rule_outcome_fields);
 }
 

@@ -8,6 +8,7 @@
 
 namespace ernstfall {
 
+struct Rollout;
 struct Situation;
 
 void left_out_fields(JsonFields& fields, const RunFinding& out);
@@ -16,6 +17,7 @@ void difference_fields(JsonFields& fields, const EnvironmentDifference& differen
 
 void json_fields(JsonFields& fields, const Assessment& assessment);
 void json_fields(JsonFields& fields, const ComparisonReport& report);
+void json_fields(JsonFields& fields, const Rollout& rollout);
 void json_fields(JsonFields& fields, const Year& year);
 void situation_fields(JsonFields& fields, const Situation& now);
 

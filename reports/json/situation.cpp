@@ -1,6 +1,7 @@
 // situation: the advice in an outage, and the state that it rests on, in `check --json`.
 #include "harness/analysis/outage/situation.h"
 
+#include "harness/analysis/check/rollout/rollout.h"
 #include "reports/json/parts.h"
 #include "reports/pages/situation.h"
 
@@ -86,6 +87,19 @@ void procedure_fields(JsonFields& fields, const Procedure& one) {
 }
 
 }  // namespace
+
+void json_fields(JsonFields& fields, const Rollout& rollout) {
+  const auto stage_fields = [](JsonFields& of_stage, const Procedure& one) {
+    of_stage("title", one.title);
+    of_stage("note", one.note);
+    of_stage("steps", one.steps, advised_step_fields);
+  };
+  fields("summary", rollout.summary);
+  fields("expected_ms", rollout.expected_ms);
+  fields("at_most_ms", rollout.at_most_ms);
+  fields("stages", rollout.stages, stage_fields);
+  fields("way_back", rollout.way_back, stage_fields);
+}
 
 void situation_fields(JsonFields& fields, const Situation& now) {
   fields("outage", now.is_outage());

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "harness/foundation/lang/messages.h"
+#include "reports/pages/rollout.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/situation.h"
 #include "reports/pages/user_path.h"
@@ -18,7 +19,8 @@ Finding lint_verdict(const LintReport& report) {
   const bool asked = report.for_upgrade;
   switch (report.verdict()) {
     case LintOutcome::State::found:
-      return {Tone::bad, asked ? Msg::lint_unfit : Msg::lint_wrong, {}};
+      return {Tone::bad, asked ? Msg::lint_unfit : Msg::lint_wrong,
+              report.rollout.empty() ? Text() : Msg::roll_only_so};
     case LintOutcome::State::unknown:
       return {Tone::unclear, asked ? Msg::lint_fit_unknown : Msg::lint_wrong_unknown, {}};
     default:
@@ -80,7 +82,7 @@ Conclusions found_rules(const LintReport& report, LintSeverity severity, Tone to
                         const View& view) {
   Conclusions all;
   for (const LintOutcome& one : report.outcomes)
-    if (one.state == LintState::found && one.rule->severity == severity)
+    if (one.state == LintState::found && one.severity == severity)
       all.conclusions.push_back(
           {tone, word, one.rule->id, one.rule->title, {}, finding_lines(one, view)});
   return all;
@@ -163,6 +165,7 @@ Document page_of(const LintReport& report, const View& view) {
       found_rules(report, LintSeverity::notice, Tone::none, Msg::lint_notice, view));
   add(Msg::lint_unknowns, unknown_rules(report, view));
   add(Msg::lint_ignoreds, ignored_rules(report));
+  if (!report.rollout.empty()) page.sections.push_back(rollout_section(report.rollout));
   if (view.all || !view.brief())
     add(Msg::lint_passeds, rules_in(report, LintState::passed, Tone::good, Msg::lint_passed));
   if (view.all) add({}, rules_in(report, LintState::skipped, Tone::none, Msg::lint_skipped));

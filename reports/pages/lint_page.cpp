@@ -45,10 +45,10 @@ std::string render_lint_page() {
       source = end == std::string::npos ? "<" + source + ">"
                                         : "<" + source.substr(0, end) + ">" + source.substr(end);
     }
-    page +=
-        fmt::format("| `{}`{} | {} | {} | {} | {} |\n", rule->id, rule->blocks_upgrade ? " ●" : "",
-                    lint_severity_name(rule->severity), say(Language::english, rule->title),
-                    say(Language::english, rule->explanation()), source);
+    page += fmt::format("| `{}`{} | {} | {} | {} | {} |\n", rule->id,
+                        rule->concerns_upgrades() ? " ●" : "", lint_severity_name(rule->severity),
+                        say(Language::english, rule->title),
+                        say(Language::english, rule->explanation()), source);
   }
   return page + forbidden_faults();
 }

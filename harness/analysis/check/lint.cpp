@@ -43,6 +43,21 @@ bool is_forbidden(const Restarts& restarts, Forbids forbids, const std::string& 
           (forbids == Forbids::restart_without_peer && restarts.peer_is_away));
 }
 
+// Errors and warnings decide, notices never do. What is unknown decides where nothing is found.
+template <typename Counts>
+LintOutcome::State worst_state(const LintReport& report, Counts counts) {
+  for (const auto state : {LintOutcome::State::found, LintOutcome::State::unknown})
+    for (const LintOutcome& one : report.outcomes)
+      if (one.state == state && one.severity != LintSeverity::notice && counts(one)) return state;
+  return LintOutcome::State::passed;
+}
+
+bool has_safe_rollout(const LintReport& report) {
+  return worst_state(report, [](const LintOutcome& one) {
+           return !one.rule->hinders.has_way_around || !one.unknown.empty();
+         }) == LintOutcome::State::passed;
+}
+
 }  // namespace
 
 void EachLine::operator()(const NodeFacts& host, Look& look) const {
@@ -68,7 +83,8 @@ void Look::settle() {
   lacking_.clear();
 }
 
-LintOutcome::LintOutcome(const LintRule& judged, Look look) : rule(&judged) {
+LintOutcome::LintOutcome(const LintRule& judged, Look look)
+    : rule(&judged), severity(judged.severity) {
   look.settle();
   remedy_is_in_place = look.remedy_is_in_place_;
   found = std::move(look.found_);
@@ -105,9 +121,9 @@ void LintOutcome::ignore(std::vector<LintPlace>& places, const ClusterFacts& fac
 
 std::vector<const LintRule*> lint_rules() {
   std::vector<const LintRule*> all;
-  for (const auto* table :
-       {&kHostRules, &kHostRecoveryRules, &kDrbdStateRules, &kDrbdOptionRules, &kDrbdVersionRules,
-        &kHaRules, &kK8sNodeRules, &kK8sPodRules, &kPathRules, &kServiceRules, &kUpgradeRules})
+  for (const auto* table : {&kHostRules, &kHostRecoveryRules, &kDrbdStateRules, &kDrbdOptionRules,
+                            &kDrbdVersionRules, &kHaRules, &kK8sNodeRules, &kK8sPodRules,
+                            &kPathRules, &kServiceRules, &kUpgradeRules, &kRolloutRules})
     for (const LintRule& rule : *table) all.push_back(&rule);
   return all;
 }
@@ -155,7 +171,8 @@ std::string_view lint_state_name(LintOutcome::State state) {
 }
 
 bool LintChoice::takes(const LintRule& rule) const {
-  return (!for_upgrade || rule.blocks_upgrade) && (rules.empty() || contains(rules, rule.id));
+  return (!for_upgrade || rule.blocks_upgrade || rule.hinders.applies_to(target)) &&
+         (rules.empty() || contains(rules, rule.id));
 }
 
 LintReport lint(const ClusterFacts& facts, const LintChoice& choice) {
@@ -169,7 +186,14 @@ LintReport lint(const ClusterFacts& facts, const LintChoice& choice) {
     if (!choice.takes(*rule)) continue;
     Look look(facts);
     std::visit([&look](const auto& judge) { ask_judge(judge, look); }, rule->judge);
-    report.outcomes.emplace_back(*rule, std::move(look));
+    LintOutcome& outcome = report.outcomes.emplace_back(*rule, std::move(look));
+    if (choice.for_upgrade && rule->hinders.any())
+      outcome.severity = std::min(outcome.severity, LintSeverity::warning);
+  }
+  if (choice.for_upgrade && choice.rules.empty()) {
+    report.facts = std::make_shared<ClusterFacts>(facts);
+    if (!facts.target.names_version() && has_safe_rollout(report))
+      report.rollout = node_rollout(facts, report.found_rules());
   }
   if (choice.for_upgrade || !choice.rules.empty()) return report;
   report.situation = situation_of(facts);
@@ -179,6 +203,16 @@ LintReport lint(const ClusterFacts& facts, const LintChoice& choice) {
     if (!report.path.hops.empty())
       report.losses.push_back(forecast_loss(report.path, facts.cluster, node.name));
   return report;
+}
+
+void add_trial(LintReport& report, const TriedVersion& tried) {
+  if (!report.facts) return;
+  ClusterFacts facts = *report.facts;
+  facts.target.tried_image = tried.image;
+  const Nanos took = report.took;
+  report = lint(facts, {.for_upgrade = true, .target = facts.target});
+  report.took = took;
+  if (has_safe_rollout(report)) report.rollout = version_rollout(facts, tried.downtime_ms);
 }
 
 Argv findings_against(const Restarts& restarts, const ClusterFacts& facts) {
@@ -207,15 +241,24 @@ std::size_t LintReport::count(LintOutcome::State state) const {
 
 std::size_t LintReport::count(LintOutcome::State state, LintSeverity severity) const {
   return static_cast<std::size_t>(std::ranges::count_if(outcomes, [&](const LintOutcome& outcome) {
-    return outcome.state == state && outcome.rule->severity == severity;
+    return outcome.state == state && outcome.severity == severity;
   }));
 }
 
+Argv LintReport::found_rules() const {
+  Argv ids;
+  for (const LintOutcome& one : outcomes)
+    if (!one.found.empty() || !one.ignored.empty()) ids.emplace_back(one.rule->id);
+  return ids;
+}
+
 LintOutcome::State LintReport::verdict() const {
-  for (const auto state : {LintOutcome::State::found, LintOutcome::State::unknown})
-    for (const auto severity : {LintSeverity::error, LintSeverity::warning})
-      if (count(state, severity) > 0) return state;
-  return LintOutcome::State::passed;
+  return worst_state(*this, [](const LintOutcome&) { return true; });
+}
+
+LintOutcome::State LintReport::may_be_tested() const {
+  return worst_state(
+      *this, [this](const LintOutcome& one) { return !for_upgrade || one.rule->blocks_upgrade; });
 }
 
 }  // namespace ernstfall

@@ -1,6 +1,7 @@
 // lint: what every rule says of a cluster.
 #pragma once
 
+#include "harness/analysis/check/rollout/rollout.h"
 #include "harness/analysis/check/rule.h"
 #include "harness/analysis/outage/situation.h"
 #include "harness/execution/path/forecast.h"
@@ -18,6 +19,7 @@ struct MeasuredCost {
 struct LintOutcome {
   enum class State { found, unknown, ignored, passed, skipped };
   const LintRule* rule = nullptr;
+  LintSeverity severity;  // the rule's; before an upgrade, no obstacle to its rollout is a notice
   // The worst state across nodes. skipped: the rule does not apply here.
   State state = State::skipped;
   std::vector<LintPlace> found;
@@ -37,8 +39,8 @@ struct LintOutcome {
 };
 
 struct LintChoice {
-  std::vector<std::string> rules;  // by id; empty: all
-  bool for_upgrade = false;        // only those that say whether the cluster may be touched now
+  std::vector<std::string> rules = {};  // by id; empty: all
+  bool for_upgrade = false;  // only those that say whether the cluster may be touched now
   UpgradeTarget target = {};
   bool hurries = false;  // a person waits: if a node is dead, slow answers stay unknown
 
@@ -54,12 +56,18 @@ struct LintReport {
   UserPath path;                      // empty if only some rules were asked for
   std::vector<NodeLoss> losses;
   Situation situation;
+  // Empty unless its commands are safe. A new version of the service gets one from add_trial().
+  Rollout rollout;
+  std::shared_ptr<const ClusterFacts> facts;  // only before an upgrade; they are never recorded
 
   // How many are in this state, of this severity or of any.
   std::size_t count(LintOutcome::State state) const;
   std::size_t count(LintOutcome::State state, LintSeverity severity) const;
   // Errors and warnings decide, notices never do. What is unknown decides where nothing is found.
   LintOutcome::State verdict() const;  // found, unknown or passed
+  // The same, without the rules that concern only the rollout of an upgrade.
+  LintOutcome::State may_be_tested() const;
+  Argv found_rules() const;  // their ids, also of those that are ignored
 };
 
 // Errc::usage at its place when the cluster file ignores a rule that does not exist.
@@ -69,6 +77,14 @@ std::string_view lint_severity_name(LintSeverity severity);
 std::string_view lint_state_name(LintOutcome::State state);
 
 LintReport lint(const ClusterFacts& facts, const LintChoice& choice);
+
+// What an upgrade trial has passed.
+struct TriedVersion {
+  std::string image;  // by digest; empty for a unit
+  double downtime_ms = 0;
+};
+// Adds the rollout of that version. The digest can bring a finding, so ask for the verdict afterwards.
+void add_trial(LintReport& report, const TriedVersion& tried);
 
 struct Restarts {
   std::vector<std::string> nodes = {};

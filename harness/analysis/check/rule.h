@@ -47,6 +47,20 @@ enum class Forbids : std::uint8_t {
   restart_of_any_member,
 };
 
+// The upgrades whose rollout a finding would turn into an outage. They can be tested all the same.
+struct Hinders {
+  bool reboot = false;
+  bool kubernetes = false;
+  bool new_version = false;     // of the service
+  bool has_way_around = false;  // the commands of the rollout avoid that outage
+
+  bool any() const { return reboot || kubernetes || new_version; }
+  bool applies_to(const UpgradeTarget& target) const {
+    return (target.is_unnamed() && (reboot || new_version)) || (kubernetes && target.kubernetes) ||
+           (new_version && target.changes_service());
+  }
+};
+
 // Where it was found, what exactly, and the command to paste there; empty: there is none.
 struct LintPlace {
   std::string node;  // empty: the whole cluster
@@ -149,6 +163,7 @@ struct LintRule {
   std::string_view id;  // "FAMILY.NAME"
   LintSeverity severity;
   bool blocks_upgrade = false;  // must be fixed before changing the cluster
+  Hinders hinders = {};
   Forbids forbids = Forbids::nothing;
   Msg title;
   std::string_view source;
@@ -156,6 +171,7 @@ struct LintRule {
   std::string_view remedy = {};  // the step of `plan` that mends it
   Judge judge;
 
+  bool concerns_upgrades() const { return blocks_upgrade || hinders.any(); }
   Msg why() const { return static_cast<Msg>(static_cast<int>(title) + 1); }
   Text explanation() const;  // why, and what its remedy changes and costs
 };
@@ -167,7 +183,7 @@ const LintRule* find_lint_rule(std::string_view id);  // nullptr: there is none
 // The tables.
 extern const std::vector<LintRule> kHostRules, kHostRecoveryRules, kDrbdStateRules,
     kDrbdOptionRules, kDrbdVersionRules, kHaRules, kK8sNodeRules, kK8sPodRules, kPathRules,
-    kServiceRules, kUpgradeRules;
+    kServiceRules, kUpgradeRules, kRolloutRules;
 
 // Whether the address is in a range that is not routed on the internet.
 bool is_private_address(const std::string& address);

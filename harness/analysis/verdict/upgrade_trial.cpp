@@ -97,6 +97,11 @@ TrialResult judge_trial(const History& history, const RunFacts& facts, const Fau
   const nlohmann::json steps =
       rehearsal_steps(history, facts.faults.empty() ? unmade : facts.faults.front());
   result.not_tried = texts_of(json_at(steps, {"fetch"}), "not_tried");
+  if (const auto fetch = rehearsal_step("fetch", json_at(steps, {"fetch"}));
+      fetch.verdict == Verdict::pass)
+    if (const Argv words = words_of(fetch.what.english());
+        !words.empty() && matches_glob("*sha256:*", words.front()))
+      result.image = words.front();
   result.all_users = json_at(steps, {"stock", "all_users"}) == true;
   read_into(json_at(steps, {"contents", "counts"}), result.counts);
   if (trial_check::take_steps(result, steps, facts)) trial_check::go_ahead(result, steps);

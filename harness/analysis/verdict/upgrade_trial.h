@@ -11,6 +11,7 @@ struct TrialResult {
   std::string node;
   Verdict verdict = Verdict::unknown;
   Text summary;
+  std::string image;                         // the new one, by digest; empty for a unit
   std::vector<RehearsalResult::Step> steps;  // up to the first that did not pass
   std::optional<double> downtime_ms;         // only if it may go ahead
   std::optional<double> migration_ms;        // after the start

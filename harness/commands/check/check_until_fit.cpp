@@ -34,7 +34,9 @@ Text changed_files_text(const Result<Argv>& files) {
 LintReport check_cluster_now(const NodeSet& nodes, const LintChoice& choice,
                              const std::stop_token& stop) {
   const SteadyTime begun = steady_now();
-  const WantedFacts wanted{.target = choice.target,
+  UpgradeTarget target = choice.target;
+  target.is_planned = choice.for_upgrade;
+  const WantedFacts wanted{.target = target,
                            .hurries = choice.hurries,
                            .power_controls = choice.takes(*find_lint_rule("host.power-control")),
                            .verified_steps = true};
@@ -68,7 +70,8 @@ Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& cho
   std::string said;
   while (true) {
     LintReport report = check_cluster_now(*nodes, choice, stop);
-    if (exit_code_for(report) == ExitCode::pass || until.expired()) return report;
+    // No wait removes an obstacle to the rollout.
+    if (report.may_be_tested() == LintOutcome::State::passed || until.expired()) return report;
     if (const std::string why = in_the_way(report); why != std::exchange(said, why))
       fmt::print(stderr, "waiting for up to {}: {}\n", format_duration(until.remaining()), why);
     if (!sleep_until(until.at_most(kBetweenChecks), stop))

@@ -64,7 +64,7 @@ void rule_fields(JsonFields& fields, const RuleEntry& rule) {
 void check_rule_fields(JsonFields& fields, const LintRule& rule) {
   fields("name", rule.id);
   fields("severity", lint_severity_name(rule.severity));
-  fields("blocks_upgrade", rule.blocks_upgrade);
+  fields("blocks_upgrade", rule.concerns_upgrades());
   fields("title", Text(rule.title));
   fields("why", Text(rule.explanation()));
   fields("source", rule.source);

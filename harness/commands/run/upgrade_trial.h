@@ -6,13 +6,9 @@
 namespace ernstfall {
 
 struct UpgradeOptions : TrialRequest {
-  std::string manifest_file;
   std::string room;  // empty, like the next: as in the rehearsal's scenario
   std::string start_max;
 
-  bool names_version() const {
-    return !image.empty() || !manifest_file.empty() || !command.empty();
-  }
   bool is_given() const {
     return names_version() || all_users || !before_start.empty() || !after_start.empty();
   }

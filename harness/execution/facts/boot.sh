@@ -67,11 +67,21 @@ disabled_units() {
   ! has_drbd || disabled_drbd_units
 }
 
+# Those with "noauto" in fstab, or with no entry at all, which no unit asks for.
+mounted_by_hand() { # VOLUME...
+  systemctl show -p Id,ActiveState,UnitFileState,WantedBy,RequiredBy,BoundBy,TriggeredBy "$@" |
+    awk -v RS= -F '\n' '/ActiveState=active/ && /UnitFileState=(generated)?(\n|$)/ && !/By=[^\n]/ {
+      for (i = 1; i <= NF; i++) if (sub(/^Id=/, "", $i) && $i ~ /[.]mount$/) print $i
+    }'
+}
+
 disabled_service() { # UNITS VOLUME...
   boot_units=$1
   shift
+  [ -z "$(managers)" ] && ! is_active keepalived || return 0
   # shellcheck disable=SC2086 # a list
-  [ -n "$(managers)" ] || is_active keepalived || started_by_hand $boot_units "$@"
+  started_by_hand $boot_units "$@" || return
+  own_file_starts_drbd || mounted_by_hand "$@"
 }
 
 # A line for each: "active" or "inactive", after "alarm-" for that of Intel AMT, which resets

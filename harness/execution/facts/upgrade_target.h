@@ -5,6 +5,7 @@
 
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/drbd/version.h"
+#include "harness/input/cluster/new_version.h"
 
 namespace ernstfall {
 
@@ -13,9 +14,15 @@ struct TargetVersion {
   VersionNumbers numbers;  // those that were left out stand for the newest
 };
 
-struct UpgradeTarget {
+struct UpgradeTarget : NewVersion {
   std::optional<TargetVersion> kubernetes;
   std::optional<TargetVersion> service;
+  bool is_planned = false;  // some upgrade is, even if nothing here says which
+  std::string tried_image;  // by digest, once a trial has passed
+
+  // An upgrade that is not named may be of any kind, but one of Kubernetes has its version.
+  bool is_unnamed() const { return !names_version() && !kubernetes && !service; }
+  bool changes_service() const { return names_version() || service; }
 };
 
 // From the values of `--to`, such as "k3s=v1.32.5+k3s1".

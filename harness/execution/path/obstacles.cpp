@@ -50,17 +50,6 @@ bool breaks_pod_security(const Json& pod, const std::string& level) {
          });
 }
 
-// The digests under which a node lists an image; none for one that was imported.
-Argv digests_on(const Json& node, const std::string& image) {
-  for (const Json& listed : json_at(node, {"status", "images"})) {
-    Argv names = pluck(texts_of(listed, "names"), full_image_name);
-    if (!contains(names, full_image_name(image))) continue;
-    std::erase_if(names, [](const std::string& name) { return !contains(name, '@'); });
-    return pluck(names, [](const std::string& name) { return split(name, '@').back(); });
-  }
-  return {};
-}
-
 class ObstacleSearch {
  public:
   ObstacleSearch(const ApiLists& api, const OwnedPod& pod, const Json& new_pod, const Json& node,
@@ -72,7 +61,8 @@ class ObstacleSearch {
         together_(together),
         present_node_(json_text_at(pod.pod, {"spec", "nodeName"})) {
     for (const Json& other : api.items("pods"))
-      if (json_text_at(other, {"spec", "nodeName"}) == object_name(node) && !has_ended(other))
+      if (json_text_at(other, {"spec", "nodeName"}) == object_name(node) && !has_ended(other) &&
+          qualified_name(other) != qualified_name(pod.pod))
         residents_.push_back(&other);
   }
 
@@ -211,16 +201,11 @@ class ObstacleSearch {
 
   void check_images() {
     const Json& listed = json_at(node_, {"status", "images"});
-    Argv names;
-    for (const Json& image : listed)
-      for (const std::string& name : texts_of(image, "names"))
-        names.push_back(full_image_name(name));
     for (const Json* container : all_containers(pod_)) {
       const std::string image = text_of(*container, "image");
       const std::string policy = text_of(*container, "imagePullPolicy");
       stage_ = policy == "Never" ? Obstacle::Stage::start : Obstacle::Stage::pull;
-      if (!listed.empty() && listed.size() != kListedImagesMax &&
-          !contains(names, full_image_name(image)))
+      if (!listed.empty() && listed.size() != kListedImagesMax && !lists_image(node_, image))
         add({policy == "Never" ? Msg::obstacle_image : Msg::obstacle_pull, {image}});
       else if (policy == "Always")
         add({Msg::obstacle_always, {image}});
@@ -251,6 +236,22 @@ class ObstacleSearch {
 };
 
 }  // namespace
+
+Argv digests_on(const Json& node, const std::string& image) {
+  for (const Json& listed : json_at(node, {"status", "images"})) {
+    Argv names = pluck(texts_of(listed, "names"), full_image_name);
+    if (!contains(names, full_image_name(image))) continue;
+    std::erase_if(names, [](const std::string& name) { return !contains(name, '@'); });
+    return pluck(names, [](const std::string& name) { return split(name, '@').back(); });
+  }
+  return {};
+}
+
+bool lists_image(const Json& node, const std::string& image) {
+  return std::ranges::any_of(json_at(node, {"status", "images"}), [&image](const Json& listed) {
+    return contains(texts_of(listed, "names"), full_image_name, full_image_name(image));
+  });
+}
 
 std::vector<Obstacle> obstacles_on(const ApiLists& api, const OwnedPod& pod, const Json& new_pod,
                                    const Json& node, const std::vector<const OwnedPod*>& together) {

@@ -8,6 +8,7 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/stored.h"
+#include "harness/input/kubernetes/new_pod.h"
 
 namespace ernstfall {
 namespace {
@@ -56,8 +57,8 @@ Result<ServiceContainers> with_target_first(const NodeCall& primary, ServiceCont
   for (std::string& name : containers.names) {
     ERNSTFALL_TRY(const Json one, inspect_container(primary, containers.engine, name));
     const bool is_public = !json_at(one, {"HostConfig", "PortBindings"}).empty();
-    const bool has_image = trial::repository_of(json_text_at(one, {"Config", "Image"})) ==
-                           trial::repository_of(wanted);
+    const bool has_image =
+        repository_of(json_text_at(one, {"Config", "Image"})) == repository_of(wanted);
     if (contains(containers.names, wanted) ? name == wanted : wanted.empty() || has_image)
       fitting.insert(is_public ? fitting.begin() : fitting.end(), &name);
   }

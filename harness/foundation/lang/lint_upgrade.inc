@@ -37,3 +37,19 @@ MESSAGE(lint_upgrade_unsigned, "the module for {0} is not signed",
         "das Modul für {0} ist nicht signiert")
 MESSAGE(lint_upgrade_not_enrolled, "the module for {0} is signed with a key that is not enrolled",
         "das Modul für {0} ist mit einem nicht eingetragenen Schlüssel signiert")
+MESSAGE(lint_upgrade_overlap, "the old and the new version would run at once on one volume",
+        "die alte und die neue Version liefen zugleich auf einem Volume")
+MESSAGE(lint_upgrade_overlap_why, "A RollingUpdate starts the new pod before the old one has ended, even with maxSurge 0. The new version then migrates data that the old one still writes, or waits for its locks.",
+        "Ein RollingUpdate startet den neuen Pod, bevor der alte beendet ist, auch mit maxSurge 0. Die neue Version migriert dann Daten, die die alte noch schreibt, oder wartet auf deren Sperren.")
+MESSAGE(lint_upgrade_image, "the node that serves does not have the new image",
+        "der Knoten, der den Dienst ausführt, hat das neue Image nicht")
+MESSAGE(lint_upgrade_image_why, "The old pod ends first, so users wait for the download, and for ever if it fails. The trial only shows that the standby can get the image. Download it first.",
+        "Der alte Pod endet zuerst, also warten die Nutzer auf den Download, und für immer, wenn er scheitert. Der Probelauf zeigt nur, dass der Standby das Image bekommt. Zuerst herunterladen.")
+MESSAGE(lint_upgrade_reverted, "a change by hand would be undone",
+        "eine Änderung von Hand würde zurückgenommen")
+MESSAGE(lint_upgrade_reverted_why, "This controller would start the old version again, on data that the new one has migrated. Change the version where the controller reads it.",
+        "Dieser Controller würde die alte Version wieder starten, auf Daten, die die neue migriert hat. Die Version dort ändern, wo der Controller sie liest.")
+MESSAGE(lint_upgrade_pod, "the new pod would not take the place of the old one",
+        "der neue Pod träte nicht an die Stelle des alten")
+MESSAGE(lint_upgrade_pod_why, "The trial runs outside Kubernetes, and does not meet this obstacle. In the real upgrade users would be left without a pod, or two pods would share the volume.",
+        "Der Probelauf läuft außerhalb von Kubernetes und trifft nicht auf dieses Hindernis. Beim echten Upgrade blieben die Nutzer ohne Pod, oder zwei Pods teilten sich das Volume.")

@@ -20,6 +20,7 @@
 #include "harness/foundation/lang/lint_drbd.inc"
 #include "harness/foundation/lang/lint_ha.inc"
 #include "harness/foundation/lang/lint_upgrade.inc"
+#include "harness/foundation/lang/rollout.inc"
 #include "harness/foundation/lang/lint_report.inc"
 #include "harness/foundation/lang/lint_service.inc"
 #include "harness/foundation/lang/path.inc"

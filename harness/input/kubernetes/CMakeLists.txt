@@ -1,1 +1,1 @@
-ernstfall_module(kubernetes ernstfall_cluster)
+ernstfall_module(kubernetes ernstfall_cluster ernstfall_lang)

@@ -171,6 +171,7 @@ const std::vector<LintRule> kDrbdOptionRules{
          }},
     {.id = "drbd.quorum-of-two",
      .severity = LintSeverity::warning,
+     .hinders = {.reboot = true},
      .title = Msg::lint_quorum_of_two,
      .source = "https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/#s-quorum-tiebreaker",
      .judge =

@@ -184,6 +184,7 @@ const std::vector<LintRule> kHaRules{
      .judge = judge_fence_constraint},
     {.id = "ha.promoter",
      .severity = LintSeverity::warning,
+     .hinders = {.reboot = true},
      .title = Msg::lint_promoter_held,
      .source = "crm_resource(8): --clear; drbd-reactorctl(1): evict",
      .judge =
@@ -226,6 +227,7 @@ const std::vector<LintRule> kHaRules{
      .judge = [](const NodeFacts& host, Look& look) { judge_daemon(host, "node-dns", look); }},
     {.id = "ha.flush-proxy",
      .severity = LintSeverity::error,
+     .blocks_upgrade = true,
      .title = Msg::lint_flush_proxy,
      .source = "docs/how-to/durable-uploads.md",
      .judge = judge_flush_proxy},
@@ -242,6 +244,7 @@ const std::vector<LintRule> kHaRules{
      .judge = [](const NodeFacts& host, Look& look) { judge_steps(host, "changed", look); }},
     {.id = "ha.step-conditions",
      .severity = LintSeverity::error,
+     .blocks_upgrade = true,
      .title = Msg::lint_step_conditions,
      .source = "docs/how-to/plan.md",
      .judge = [](const NodeFacts& host, Look& look) { judge_steps(host, "broken", look); }},

@@ -134,6 +134,7 @@ const std::vector<LintRule> kK8sNodeRules{
          }},
     {.id = "k8s.versions",
      .severity = LintSeverity::warning,
+     .hinders = {.kubernetes = true},
      .title = Msg::lint_k8s_versions,
      .source = "https://kubernetes.io/releases/version-skew-policy/",
      .judge = judge_version_skew},

@@ -201,7 +201,7 @@ const std::vector<LintRule> kK8sPodRules{
          }},
     {.id = "k8s.drain-blocked",
      .severity = LintSeverity::warning,
-     .blocks_upgrade = true,
+     .hinders = {.reboot = true, .kubernetes = true, .has_way_around = true},
      .title = Msg::lint_k8s_drain,
      .source = "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
      .judge =
@@ -229,6 +229,7 @@ const std::vector<LintRule> kK8sPodRules{
      .judge = judge_rolling_updates},
     {.id = "k8s.empty-folder",
      .severity = LintSeverity::warning,
+     .hinders = {.reboot = true, .has_way_around = true},
      .title = Msg::lint_k8s_folder,
      .source = "https://kubernetes.io/docs/concepts/storage/volumes/#hostpath-volume-types",
      .judge = judge_empty_folders},
@@ -291,6 +292,7 @@ const std::vector<LintRule> kK8sPodRules{
      .judge = judge_blind_probes},
     {.id = "k8s.moving-tag",
      .severity = LintSeverity::warning,
+     .hinders = {.reboot = true},
      .title = Msg::lint_k8s_tag,
      .source = "https://kubernetes.io/docs/concepts/containers/images/#image-names",
      .judge =

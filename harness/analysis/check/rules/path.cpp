@@ -1,4 +1,5 @@
 // path: whether the pods on the user's path would outlast a failover, and the failback.
+#include "harness/analysis/check/rollout/next_pod.h"
 #include "harness/analysis/check/rule.h"
 #include "harness/execution/path/forecast.h"
 #include "harness/execution/path/runbook_effects.h"
@@ -29,6 +30,10 @@ void judge_stray_pods(const K8sFacts& api, Look& look) {
   for (const Hop& hop : path_to_judge(api, look).value_or(UserPath()).hops)
     if (may_stray(hop))
       look.found_on({}, {Msg::path_stray_what, {inner(hop.title()), join(hop.schedulable, ", ")}});
+  if (look.facts.target.manifest_json.empty()) return;
+  if (const auto next = look.need(next_pod_of(look.facts)); next && !may_stray(next->hop()))
+    if (const Argv nodes = next->stray_nodes(); !nodes.empty())
+      look.found_on({}, {Msg::roll_manifest_strays, {join(nodes, ", ")}});
 }
 
 void judge_pods_off_primary(const K8sFacts& api, Look& look) {
@@ -60,6 +65,7 @@ constexpr std::string_view kPathManual = "docs/how-to/k3s.md";
 const std::vector<LintRule> kPathRules{
     {.id = "path.off-primary",
      .severity = LintSeverity::error,
+     .blocks_upgrade = true,
      .title = Msg::path_off,
      .source = kPathManual,
      .judge = judge_pods_off_primary},
@@ -75,6 +81,7 @@ const std::vector<LintRule> kPathRules{
      .judge = judge_standby},
     {.id = "path.stray-pod",
      .severity = LintSeverity::warning,
+     .hinders = {.reboot = true, .new_version = true, .has_way_around = true},
      .title = Msg::path_stray,
      .source = kPathManual,
      .judge = judge_stray_pods},

@@ -164,6 +164,7 @@ const std::vector<LintRule> kServiceRules{
      .judge = judge_durable_uploads},
     {.id = "service.restart-policy",
      .severity = LintSeverity::warning,
+     .hinders = {.reboot = true},
      .forbids = Forbids::unattended_restart,
      .title = Msg::lint_restart_policy,
      .source = "docs/how-to/containers.md",

@@ -2,6 +2,7 @@
 #include "harness/execution/rehearsal/trial/image.h"
 
 #include "embedded/rehearsal.h"
+#include "harness/input/kubernetes/new_pod.h"
 #include "harness/input/kubernetes/objects.h"
 
 namespace ernstfall::trial {
@@ -16,11 +17,6 @@ Argv fetch_call(const std::string& name, Pull pull) {
 }
 
 }  // namespace
-
-std::string repository_of(const std::string& image) {
-  const std::string name = full_image_name(image);
-  return name.substr(0, name.find_first_of(":@", name.rfind('/')));
-}
 
 Status look_for_image(const NodeCall& standby, const std::string& name, Pull pull) {
   ERNSTFALL_CHECK(

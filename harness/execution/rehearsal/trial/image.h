@@ -12,7 +12,6 @@ struct Image {
   Argv accounts;            // the lines of its /etc/passwd and /etc/group
 };
 
-std::string repository_of(const std::string& image);  // in full, without tag and digest
 enum class Pull { never, if_missing, always };
 Result<Image> fetch_image(const NodeCall& copy, const std::string& name, Pull pull);
 // Fails where fetch_image() would find none, but needs no copy and stores nothing.

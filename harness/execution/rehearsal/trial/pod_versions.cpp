@@ -39,10 +39,8 @@ std::string running_image(const json& pod, const json& container) {
 }
 
 Pull pull_policy(const json& container) {
-  const std::string policy = json_text_at(container, {"imagePullPolicy"});
-  if (policy == "Never") return Pull::never;
-  const bool is_latest = full_image_name(image_in(container)).ends_with(":latest");
-  return policy == "Always" || (policy.empty() && is_latest) ? Pull::always : Pull::if_missing;
+  const std::string policy = pull_policy_of(container);
+  return policy == "Never" ? Pull::never : policy == "Always" ? Pull::always : Pull::if_missing;
 }
 
 class PodVersions final : public Versions {
@@ -142,9 +140,9 @@ class PodVersions final : public Versions {
     if (!manifest_.is_null()) {
       ERNSTFALL_TRY(new_.object, pod_in_manifest(manifest_, old_.object));
     }
-    ERNSTFALL_TRY(new_.target, target_in(new_.object));
-    old_.target = target_in(old_.object).value_or(0);
-    if (!site_.request.image.empty()) replace_image();
+    ERNSTFALL_TRY(new_.target, upgraded_container(new_.object, site_.request));
+    old_.target = upgraded_container(old_.object, site_.request).value_or(0);
+    if (!site_.request.image.empty()) replace_image(new_.object, new_.target, site_.request.image);
     return {};
   }
 
@@ -196,27 +194,6 @@ class PodVersions final : public Versions {
         for (const std::string& line : split(value, '\n'))
           site_.keep_secret(std::string(trim(line)));
     return found;
-  }
-
-  Result<std::size_t> target_in(const json& pod) const {
-    const TrialRequest& request = site_.request;
-    const json& containers = json_at(pod, {"spec", "containers"});
-    if (request.target.empty() && (request.image.empty() || containers.size() == 1)) return 0;
-    for (std::size_t i = 0; i < containers.size(); ++i)
-      if (request.target.empty()
-              ? repository_of(image_in(containers[i])) == repository_of(request.image)
-              : name_in(containers[i]) == request.target)
-        return i;
-    return fail_with(Errc::unsupported,
-                     {Msg::try_which_container, {join(pluck(containers, name_in), ", ")}});
-  }
-
-  // Init containers often have the service's own image, and are upgraded with it.
-  void replace_image() {
-    const std::string before = image_in(new_.container());
-    for (const char* list : {"initContainers", "containers"})
-      for (json& container : new_.object["spec"][list])
-        if (image_in(container) == before) container["image"] = site_.request.image;
   }
 
   // None: it is an image of the running pod. The owner who names that one means a tag that has moved.
