@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # docs_test: every link, anchor, source path, command and flag in the docs exists, and so does every page that the program
-# or its sources name. The version is the same everywhere. Only `--help` and `--version` are ever run.
+# or its sources name. The version is the same everywhere, and the manual stays short.
+# Only `--help` and `--version` are ever run.
 # usage: tests/cli/docs_test.sh PROGRAM
 set -euo pipefail
 export LC_ALL=C
@@ -118,6 +119,13 @@ check_version() { # VERSION
     echo "docs/reference/compatibility.md: does not describe $1"
 }
 
+# The reports in docs/gap are the program's own, and no part of the manual.
+check_length() { # MOST_WORDS
+  local words
+  words=$(find docs -name '*.md' ! -path 'docs/gap/*' -exec cat {} + | LC_ALL=C.UTF-8 wc -w)
+  [ "$words" -le "$1" ] || echo "docs: $words words, but at most $1 are allowed; drop or merge a topic"
+}
+
 read_help
 
 # The test must find one planted mistake of each kind, and nothing else.
@@ -145,6 +153,7 @@ $work/page.md: no such page: docs/how-to/gone.md
 END
 grep -q 'lacks ernstfall lab down' <<<"$(check_every_command_is_listed "$work/page.md")"
 [ "$(check_version 0.0.0 | wc -l)" -eq 3 ]
+[ -n "$(check_length 1000)" ]
 
 {
   for page in ./*.md {tests,tests/sim,probes,harness/foundation/node_scripts}/README.md $(find docs -name '*.md'); do check_page "$page" | sed "s|^|$page: |"; done
@@ -152,6 +161,7 @@ grep -q 'lacks ernstfall lab down' <<<"$(check_every_command_is_listed "$work/pa
   grep -q 'lab power' "$work/examples.md" || echo "--help: its examples were not found"
   check_commands "$work/examples.md" | sed 's/^/--help: /'
   check_every_command_is_listed docs/reference/cli.md
+  check_length 52000
   check_version "$(sed -nE 's/^project\(ernstfall VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)"
 } | tee "$work/problems" >&2
 [ ! -s "$work/problems" ]
