@@ -4,6 +4,7 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 #include "reports/pages/rehearsal.h"
+#include "reports/pages/rollout.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 
@@ -69,7 +70,9 @@ Section links_to_runs(const GateReport& gate, const View& view) {
 }  // namespace
 
 Document page_of(const GateReport& gate, const View& view) {
-  Document page = page_of(gate.check, view);  // what is in the way
+  LintReport obstacles = gate.check;
+  obstacles.rollout = {};  // its commands come last, where a terminal leaves them
+  Document page = page_of(obstacles, view);
   page.title = {Msg::gate_title, {gate.cluster}};
   page.finding = {tone_of(gate.outcome), named(kGateVerdicts, gate.outcome).words, gate.why};
   add_caveats(page.finding, gate.caveats);
@@ -78,11 +81,13 @@ Document page_of(const GateReport& gate, const View& view) {
   if (gate.trial && !gate.trial->steps.empty()) page.sections.push_back(trial_section(*gate.trial));
   if (!gate.plan.since_utc.empty()) page.sections.push_back(changes_section(gate, view));
   page.sections.push_back(runs_to_compare(gate.plan));
+  if (gate.comparison) {
+    Document comparison = page_of(*gate.comparison, view);
+    for (Section& section : comparison.sections) page.sections.push_back(std::move(section));
+    page.footer = comparison.footer;
+  }
+  page.sections.push_back(rollout_section(gate.check.rollout));
   if (!view.brief()) page.sections.push_back(links_to_runs(gate, view));
-  if (!gate.comparison) return page;
-  Document comparison = page_of(*gate.comparison, view);
-  for (Section& section : comparison.sections) page.sections.push_back(std::move(section));
-  page.footer = comparison.footer;
   return page;
 }
 

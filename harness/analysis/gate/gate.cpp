@@ -16,17 +16,26 @@ struct GatePart {
 };
 
 GatePart part_of_check(const GateReport& gate) {
-  const bool has_run = !gate.trial_folder.empty();
-  if (gate.check.verdict() == LintOutcome::State::found)
-    return {Verdict::fail, sentences(Msg::gate_not_now, has_run ? Text() : Msg::gate_nothing_run)};
-  if (gate.check.verdict() == LintOutcome::State::unknown)
-    return {Verdict::unknown,
-            sentences(Msg::gate_not_asked, has_run ? Text() : Msg::gate_nothing_run)};
+  const Text nothing_run = gate.trial_folder.empty() ? Msg::gate_nothing_run : Text();
+  if (gate.check.may_be_tested() == LintOutcome::State::found)
+    return {Verdict::fail, sentences(Msg::gate_not_now, nothing_run)};
+  if (gate.check.may_be_tested() == LintOutcome::State::unknown)
+    return {Verdict::unknown, sentences(Msg::gate_not_asked, nothing_run)};
   return {};
 }
 
+GatePart part_of_rollout(const LintReport& check) {
+  if (check.verdict() == check.may_be_tested()) return {};
+  if (check.verdict() == LintOutcome::State::unknown)
+    return {Verdict::unknown, Msg::gate_rollout_unknown};
+  return {Verdict::fail, check.rollout.empty() ? Msg::gate_rollout_bad : Msg::roll_only_so};
+}
+
 GatePart part_of_trial(const GateReport& gate) {
-  return gate.trial ? GatePart{gate.trial->verdict, gate.trial->summary} : GatePart{};
+  if (!gate.trial) return {};
+  if (gate.trial->verdict != Verdict::pass || gate.check.rollout.empty())
+    return {gate.trial->verdict, gate.trial->summary};
+  return {Verdict::pass, passed_trial_text(*gate.trial, gate.check.rollout.summary)};
 }
 
 GatePart part_of_rehearsal(const GateRehearsal& rehearsal) {
@@ -74,14 +83,28 @@ GatePart part_of_evidence(const GateReport& gate) {
   if (gate.rehearsal.state != RehearsalState::made && gate.faults_made == 0 &&
       (plan.changes.empty() || !has_comparison))
     return {Verdict::unknown, Msg::gate_untested};
-  if (plan.changes.empty()) return {Verdict::pass, Msg::gate_one_node};
+  if (plan.changes.empty())
+    return {Verdict::pass, gate.check.rollout.empty() ? Text() : Msg::gate_one_node};
   return {Verdict::pass,
           {Msg::gate_changed, {CountValue{plan.changes.size()}, UtcValue{plan.since_utc}}}};
 }
 
-// In the order in which a gate finds them out.
-std::vector<GatePart> parts_before_faults(const GateReport& gate) {
+// In the order in which a gate makes them.
+std::vector<GatePart> tests_before_faults(const GateReport& gate) {
   return {part_of_check(gate), part_of_trial(gate), part_of_rehearsal(gate.rehearsal)};
+}
+
+std::vector<GatePart> all_tests(const GateReport& gate) {
+  std::vector<GatePart> parts = tests_before_faults(gate);
+  parts.push_back(part_of_faults(gate));
+  parts.push_back(part_of_evidence(gate));
+  return parts;
+}
+
+Verdict worst_of_parts(const std::vector<GatePart>& parts) {
+  Verdict worst = Verdict::pass;
+  for (const GatePart& part : parts) worst = merge(worst, part.verdict);
+  return worst;
 }
 
 std::vector<Text> caveats_of(const GateReport& gate) {
@@ -97,7 +120,7 @@ std::vector<Text> caveats_of(const GateReport& gate) {
           [](const GateScenario& one) { return one.violated_before > 0 && one.violated_now == 0; });
       !before.empty())
     caveats.push_back({Msg::gate_violated_before, {before}});
-  if (gate.outcome != Verdict::pass) return caveats;
+  if (gate.outcome != Verdict::pass && gate.check.rollout.empty()) return caveats;
   if (gate.rehearsal.state == RehearsalState::refused)
     caveats.emplace_back(Msg::gate_not_rehearsed);
   if (!gate.trial && plan.changes.empty()) caveats.emplace_back(Msg::gate_no_upgrade_tested);
@@ -111,21 +134,23 @@ std::vector<Text> caveats_of(const GateReport& gate) {
 }  // namespace
 
 bool GateReport::is_held() const {
-  return std::ranges::any_of(parts_before_faults(*this),
-                             [](const GatePart& part) { return part.verdict != Verdict::pass; });
+  return worst_of_parts(tests_before_faults(*this)) != Verdict::pass ||
+         (check.verdict() != LintOutcome::State::passed && check.rollout.empty());
 }
 
 void judge_gate(GateReport& gate) {
-  std::vector<GatePart> parts = parts_before_faults(gate);
-  parts.push_back(part_of_faults(gate));
-  parts.push_back(part_of_evidence(gate));
-  gate.outcome = Verdict::pass;
-  for (const GatePart& part : parts) gate.outcome = merge(gate.outcome, part.verdict);
-  std::erase_if(parts, [&gate](const GatePart& part) { return part.verdict != gate.outcome; });
-  // What is left open is the reason why the later parts have not run.
-  if (gate.outcome == Verdict::unknown) parts.resize(1);
+  const Verdict tested = worst_of_parts(all_tests(gate));
+  if (tested != Verdict::pass) gate.check.rollout = {};
+  std::vector<GatePart> tests = all_tests(gate);
+  std::erase_if(tests, [tested](const GatePart& part) { return part.verdict != tested; });
+  // What is left open is the reason why the later tests have not run.
+  if (tested == Verdict::unknown) tests.resize(1);
+  const GatePart rollout = part_of_rollout(gate.check);
+  gate.outcome = merge(tested, rollout.verdict);
   gate.why = {};
-  for (const GatePart& part : parts) gate.why = sentences(gate.why, part.why);
+  for (const GatePart& part : tests) gate.why = sentences(gate.why, part.why);
+  gate.why =
+      tested == Verdict::fail ? sentences(gate.why, rollout.why) : sentences(rollout.why, gate.why);
   gate.caveats = caveats_of(gate);
 }
 

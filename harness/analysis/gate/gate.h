@@ -88,11 +88,12 @@ struct GateReport {
   Text why;
   std::vector<Text> caveats;  // what has to stand in the headline
 
-  bool may_be_tested() const { return check.verdict() == LintOutcome::State::passed; }
+  bool may_be_tested() const { return check.may_be_tested() == LintOutcome::State::passed; }
   // Whether anything has spoken against the upgrade, or has stayed open, before the faults.
   bool is_held() const;
 };
-// The worst of all parts decides, and a go ahead needs a test.
+// The worst of all parts decides, and a go ahead needs a test. Keeps the commands of the rollout
+// only if every test has passed.
 void judge_gate(GateReport& gate);
 
 }  // namespace ernstfall

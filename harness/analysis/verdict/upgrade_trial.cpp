@@ -28,7 +28,6 @@ constexpr std::array<StepKind, 11> kSteps{{
     {"contents", Msg::try_bad_contents},
     {"upload", Msg::try_bad_upload},
 }};
-constexpr double kNoticeableMigrationMs = 3000;
 
 // False at the first step that did not pass.
 bool take_steps(TrialResult& result, const nlohmann::json& steps, const RunFacts& facts) {
@@ -56,24 +55,12 @@ void go_ahead(TrialResult& result, const nlohmann::json& steps) {
   double downtime_ms = 0;
   for (const StepKind& kind : kSteps)
     if (kind.is_downtime) downtime_ms += took_ms(kind.name);
-  const double migration_ms = took_ms("migration");
   result.verdict = Verdict::pass;
   result.downtime_ms = downtime_ms;
-  result.migration_ms = migration_ms;
+  result.migration_ms = took_ms("migration");
   result.rollback =
       result.steps.emplace_back(rehearsal_step("rollback", json_at(steps, {"rollback"}))).verdict;
-  result.summary = {result.all_users ? Msg::try_works : Msg::try_works_for_one,
-                    {DurationValue{downtime_ms}}};
-  if (migration_ms >= kNoticeableMigrationMs)
-    result.summary =
-        sentences(result.summary, {Msg::try_leave_running, {DurationValue{migration_ms}}});
-  result.summary =
-      sentences(result.summary, result.rollback == Verdict::pass   ? Msg::try_way_back
-                                : result.rollback == Verdict::fail ? Msg::try_no_way_back
-                                                                   : Msg::try_way_back_open);
-  if (!result.not_tried.empty())
-    result.summary =
-        sentences(result.summary, {Msg::try_not_tried, {join(result.not_tried, ", ")}});
+  result.summary = passed_trial_text(result, {Msg::try_downtime, {DurationValue{downtime_ms}}});
   if (!result.all_users) result.notes.emplace_back(Msg::try_only_test_user);
   result.notes.emplace_back(Msg::try_limits);
 }
@@ -120,6 +107,19 @@ TrialResult judge_trial(const History& history, const RunFacts& facts, const Fau
     result.notes.push_back(
         {Msg::try_settings, {setting("room"), result.node, setting("start_max")}});
   return result;
+}
+
+Text passed_trial_text(const TrialResult& trial, const Text& downtime) {
+  constexpr double kNoticeableMigrationMs = 3000;
+  std::vector<Text> all{trial.all_users ? Msg::try_works : Msg::try_works_for_one, downtime};
+  if (const double migration_ms = trial.migration_ms.value_or(0);
+      migration_ms >= kNoticeableMigrationMs)
+    all.push_back({Msg::try_leave_running, {DurationValue{migration_ms}}});
+  all.emplace_back(trial.rollback == Verdict::pass   ? Msg::try_way_back
+                   : trial.rollback == Verdict::fail ? Msg::try_no_way_back
+                                                     : Msg::try_way_back_open);
+  if (!trial.not_tried.empty()) all.push_back({Msg::try_not_tried, {join(trial.not_tried, ", ")}});
+  return sentences(all);
 }
 
 std::vector<Text> trial_caveats(const TrialResult& trial) {

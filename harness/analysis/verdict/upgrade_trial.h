@@ -23,6 +23,7 @@ struct TrialResult {
 };
 
 TrialResult judge_trial(const History& history, const RunFacts& facts, const FaultStep& step);
+Text passed_trial_text(const TrialResult& trial, const Text& downtime);
 // What a trial that has passed has not shown, for those who read only the headline.
 std::vector<Text> trial_caveats(const TrialResult& trial);
 

@@ -54,7 +54,9 @@ class Gate {
 
  private:
   Status look() {
-    ERNSTFALL_TRY(const UpgradeTarget target, parse_upgrade_target(settings_.to));
+    ERNSTFALL_TRY(UpgradeTarget target, parse_upgrade_target(settings_.to));
+    if (tests_.trial)
+      static_cast<NewVersion&>(target) = tests_.trial->request.rehearsal.trial.value();
     ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster_, *settings_.world));
     report_.check =
         check_cluster_now(*nodes, {.rules = {}, .for_upgrade = true, .target = target}, stop_);
@@ -107,6 +109,8 @@ class Gate {
     trial.summary = run.why;
     if (run.verdict != RunVerdict::pass)
       trial.verdict = run.verdict == RunVerdict::violated ? Verdict::fail : Verdict::unknown;
+    if (trial.verdict == Verdict::pass)
+      add_trial(report_.check, {trial.image, trial.downtime_ms.value_or(0)});
     report_.trial_folder = made.folder.string();
     if (run.verdict == RunVerdict::dirty) dirty_ = made;
     trial_ = std::move(made);

@@ -12,6 +12,8 @@ MESSAGE(gate_no_upgrade_tested, "no upgrade was tested", "kein Upgrade wurde gep
 MESSAGE(gate_not_compared, "too few earlier runs to compare {0}", "zu wenige frühere Läufe für einen Vergleich von {0}")
 MESSAGE(gate_not_now, "The cluster is not ready.", "Der Cluster ist nicht bereit.")
 MESSAGE(gate_not_asked, "It is unknown whether the cluster is ready.", "Ob der Cluster bereit ist, ist unbekannt.")
+MESSAGE(gate_rollout_bad, "The rollout could cause an outage.", "Das Ausrollen könnte einen Ausfall verursachen.")
+MESSAGE(gate_rollout_unknown, "It is unknown whether the rollout would work.", "Ob das Ausrollen gelingt, ist unbekannt.")
 MESSAGE(gate_nothing_run, "Nothing was run.", "Nichts wurde ausgeführt.")
 MESSAGE(gate_rehearsed, "The standby has passed a rehearsal just now.", "Der Standby hat soeben eine Probe bestanden.")
 MESSAGE(gate_rehearsal_failed, "The rehearsal on the standby has failed: {0}", "Die Probe auf dem Standby ist gescheitert: {0}")

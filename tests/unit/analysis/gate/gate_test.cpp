@@ -211,6 +211,26 @@ TEST(Gate, TheWorstOfCheckTrialAndRehearsalDecides) {
       }
 }
 
+TEST(Gate, OffersTheCommandsOfARolloutOnlyAfterEveryTest) {
+  LintRule strays{};
+  strays.severity = LintSeverity::error;
+  for (const Verdict rehearsed : {Verdict::pass, Verdict::unknown, Verdict::fail}) {
+    GateReport gate;
+    gate.check.for_upgrade = true;
+    gate.check.outcomes.emplace_back(strays, Look(ClusterFacts())).state =
+        LintOutcome::State::found;
+    gate.check.rollout = {"Cut off for 9 s.", {Procedure()}};
+    gate.trial.emplace().verdict = Verdict::pass;
+    gate.rehearsal = {State::made, rehearsed};
+    const bool is_tested = rehearsed == Verdict::pass;
+    EXPECT_EQ(gate.is_held(), !is_tested);
+    judge_gate(gate);
+    EXPECT_EQ(gate.outcome, Verdict::fail) << "the plain command is not safe";
+    EXPECT_EQ(gate.check.rollout.empty(), !is_tested);
+    EXPECT_EQ(gate.why.english().find("Cut off for 9 s.") != std::string::npos, is_tested);
+  }
+}
+
 TEST(Gate, AFailedRehearsalHoldsUntilSomethingChanges) {
   RunSummary failed = run("1", "rehearsal", kNew);
   failed.rehearsal.emplace();
