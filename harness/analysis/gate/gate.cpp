@@ -79,7 +79,7 @@ GatePart part_of_evidence(const GateReport& gate) {
   const GatePlan& plan = gate.plan;
   const bool has_comparison = std::ranges::any_of(
       plan.scenarios, [&plan](const GateScenario& one) { return is_compared(one, plan); });
-  if (gate.trial) return {};
+  if (gate.trial || !gate.may_be_tested() || gate.rehearsal.state == RehearsalState::due) return {};
   if (gate.rehearsal.state != RehearsalState::made && gate.faults_made == 0 &&
       (plan.changes.empty() || !has_comparison))
     return {Verdict::unknown, Msg::gate_untested};
@@ -143,8 +143,6 @@ void judge_gate(GateReport& gate) {
   if (tested != Verdict::pass) gate.check.rollout = {};
   std::vector<GatePart> tests = all_tests(gate);
   std::erase_if(tests, [tested](const GatePart& part) { return part.verdict != tested; });
-  // What is left open is the reason why the later tests have not run.
-  if (tested == Verdict::unknown) tests.resize(1);
   const GatePart rollout = part_of_rollout(gate.check);
   gate.outcome = merge(tested, rollout.verdict);
   gate.why = {};
