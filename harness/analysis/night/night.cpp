@@ -115,16 +115,19 @@ std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
   return setting_changes(*known->settings, *runs.back().run.settings);
 }
 
+bool have_days_passed(int days, const std::string& since_utc, const std::string& now_utc) {
+  return parse_utc(now_utc).value_or(0) - parse_utc(since_utc).value_or(0) >= (days - 0.5) * 86'400;
+}
+
 bool faults_are_due(NightsConfig::Faults allowed, const std::vector<NightReport>& nights,
                     const std::string& now_utc) {
   if (allowed == NightsConfig::Faults::nightly) return true;
   if (allowed == NightsConfig::Faults::never) return false;
-  // Half a day short, because nights do not begin at the same minute.
-  const double days = allowed == NightsConfig::Faults::weekly ? 6.5 : 29.5;
-  const double since_s = parse_utc(now_utc).value_or(0) - days * 86'400;
+  const int days = allowed == NightsConfig::Faults::weekly ? 7 : 30;
   for (const NightReport& night : nights)
     for (const NightRun& one : night.runs)
-      if (one.run.scenario != kNightRehearsal && parse_utc(night.started_utc).value_or(0) > since_s)
+      if (one.run.scenario != kNightRehearsal &&
+          !have_days_passed(days, night.started_utc, now_utc))
         return false;
   return true;
 }

@@ -149,6 +149,8 @@ NightReport night_from(const Json& json, const std::filesystem::path& night_fold
 NightRun night_run(RunSummary run, const std::vector<RunSummary>& past);
 std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
                                          std::span<const RunSummary> past);
+// Half a day short counts too, because nights do not begin at the same minute.
+bool have_days_passed(int days, const std::string& since_utc, const std::string& now_utc);
 // Whether a night that begins now may run more than the rehearsal.
 bool faults_are_due(NightsConfig::Faults allowed, const std::vector<NightReport>& nights,
                     const std::string& now_utc);

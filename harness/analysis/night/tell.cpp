@@ -64,11 +64,9 @@ std::optional<NightEvent> event_of(const NightReport& night) {
 }
 
 bool is_week_over(const NotifyConfig& who, const std::string& name, const NightReport& night) {
-  // Half a day short, because nights do not begin at the same minute.
-  constexpr double kWeekS = 6.5 * 86'400;
   const auto heard = night.heard_utc.find(name);
   return contains(who.on, NightEvent::weekly) && heard != night.heard_utc.end() &&
-         parse_utc(night.started_utc).value_or(0) - parse_utc(heard->second).value_or(0) > kWeekS;
+         have_days_passed(7, heard->second, night.started_utc);
 }
 
 bool is_told(const NotifyConfig& who, const std::string& name, const NightReport& night,

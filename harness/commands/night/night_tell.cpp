@@ -54,6 +54,25 @@ std::vector<Text> undelivered_lines(const Outbox& outbox, const std::string& rec
   return lines;
 }
 
+bool is_served(const NightReport& night) {
+  return night.users && night.users->are_served();
+}
+
+void note_end(Outbox& outbox, const NightReport& night, const Argv& reached, Language language) {
+  std::erase_if(outbox.undelivered, [&reached](const UndeliveredMessage& one) {
+    return contains(reached, one.recipient);
+  });
+  for (const std::string& name : reached) {
+    if (night.are_users_harmed()) add_once(outbox.wait_for_all_clear, name);
+    if (is_served(night)) std::erase(outbox.wait_for_all_clear, name);
+  }
+  if (event_of(night) != NotifyConfig::Event::good || !night.move.empty() ||
+      contains(night.findings, &NightFinding::is_new, true))
+    for (const std::string& name : night.not_told)
+      outbox.keep(undelivered_of(night, name, language));
+  outbox.note_decided(night.night_id);
+}
+
 }  // namespace
 
 Messenger::Letters Messenger::to_all_who_want(NotifyConfig::Event event,
@@ -97,16 +116,14 @@ void Messenger::tell_run(const NightReport& night, const std::string& scenario,
   send(to_all_who_want(notice.event, notice), true);
 }
 
-void Messenger::tell_end(NightReport& night, const NightReport* before) const {
-  if (names_.empty()) return;
-  night.cluster_file = std::filesystem::absolute(cluster_.source);
+Messenger::Letters Messenger::letters_at_end(const NightReport& night,
+                                             const NightReport* before) const {
   const Outbox waiting = read_outbox(cluster_.source);
   const auto event = event_of(night);
-  const bool is_served = night.users && night.users->are_served();
   Letters letters;
   for (std::size_t i = 0; event && i < names_.size(); ++i) {
     std::vector<Text> more = undelivered_lines(waiting, names_[i]);
-    const bool is_all_clear = is_served && contains(waiting.wait_for_all_clear, names_[i]);
+    const bool is_all_clear = is_served(night) && contains(waiting.wait_for_all_clear, names_[i]);
     if (more.empty() && !is_all_clear && !is_told(cluster_.notify[i], names_[i], night, before))
       continue;
     if (is_week_over(cluster_.notify[i], names_[i], night)) more.emplace_back(Msg::notice_weekly);
@@ -115,6 +132,13 @@ void Messenger::tell_end(NightReport& night, const NightReport* before) const {
                   night_text(night, language_, more);
     letters.emplace_back(i, std::move(notice));
   }
+  return letters;
+}
+
+void Messenger::tell_end(NightReport& night, const NightReport* before) const {
+  if (names_.empty()) return;
+  night.cluster_file = std::filesystem::absolute(cluster_.source);
+  const Letters letters = letters_at_end(night, before);
   night.not_told = send(letters, false);
   Argv reached;
   for (std::size_t i = 0; i < names_.size(); ++i) {
@@ -124,20 +148,8 @@ void Messenger::tell_end(NightReport& night, const NightReport* before) const {
     night.told[name] = known_after(name, night, before, contains(reached, name));
   }
   for (const std::string& name : reached) night.heard_utc[name] = night.started_utc;
-  change_outbox(cluster_.source, [&](Outbox& outbox) {
-    std::erase_if(outbox.undelivered, [&reached](const UndeliveredMessage& one) {
-      return contains(reached, one.recipient);
-    });
-    for (const std::string& name : reached) {
-      if (night.are_users_harmed()) add_once(outbox.wait_for_all_clear, name);
-      if (is_served) std::erase(outbox.wait_for_all_clear, name);
-    }
-    if (event != NotifyConfig::Event::good || !night.move.empty() ||
-        contains(night.findings, &NightFinding::is_new, true))
-      for (const std::string& name : night.not_told)
-        outbox.keep(undelivered_of(night, name, language_));
-    outbox.note_decided(night.night_id);
-  });
+  change_outbox(cluster_.source,
+                [&](Outbox& outbox) { note_end(outbox, night, reached, language_); });
 }
 
 void Messenger::tell_later(NightReport night) const {

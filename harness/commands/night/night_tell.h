@@ -34,6 +34,7 @@ class Messenger {
   using Letters = std::vector<std::pair<std::size_t, Notice>>;  // by the recipient's number
 
   Letters to_all_who_want(NotifyConfig::Event event, const Notice& notice) const;
+  Letters letters_at_end(const NightReport& night, const NightReport* before) const;
   // Returns the names of those who were not reached.
   Argv send(const Letters& letters, bool only_once) const;
 

@@ -68,9 +68,20 @@ Text cause_by_systemd() {
   return said.empty() ? Text() : Text(Msg::ni_systemd_says, {join(said, ", ")});
 }
 
+// The unit knows only systemd's id, which is the beginning of the watcher's.
+bool is_same_invocation(const std::string& one, const std::string& other) {
+  return !one.empty() && !other.empty() && (one.starts_with(other) || other.starts_with(one));
+}
+
+bool has_decided(const Outbox& outbox, const std::string& invocation) {
+  return std::ranges::any_of(outbox.decided, [&invocation](const std::string& id) {
+    return is_same_invocation(id, invocation);
+  });
+}
+
 NightReport what_it_had(const Cluster& cluster, const Outbox& outbox,
                         const std::string& invocation) {
-  if (outbox.invocation == invocation)
+  if (is_same_invocation(outbox.invocation, invocation))
     if (const auto stored = read_json(fs::path(outbox.folder) / kNightFile))
       return night_from(*stored, outbox.folder);
   NightReport night;
@@ -84,18 +95,12 @@ NightReport what_it_had(const Cluster& cluster, const Outbox& outbox,
 }  // namespace night_watch
 
 std::string new_invocation() {
-  const std::string id = environment_value("INVOCATION_ID");
-  return id.empty() ? make_token() : id;
+  return environment_value("INVOCATION_ID") + make_token();
 }
 
 NightWatch::NightWatch(const std::filesystem::path& cluster_file, std::string invocation,
                        Language language)
     : cluster_file_(std::filesystem::absolute(cluster_file)), invocation_(std::move(invocation)) {
-  // All jobs of cron have the id of cron's own unit.
-  change_outbox(cluster_file_, [this](Outbox& outbox) {
-    std::erase(outbox.decided, invocation_);
-    if (outbox.invocation == invocation_) outbox.invocation.clear();
-  });
   watcher_ =
       spawn_detached({.argv = {own_image().string(), "notify", "--cluster", cluster_file_.string(),
                                "--lang", language == Language::german ? "de" : "en",
@@ -124,7 +129,7 @@ Result<ExitCode> tell_of_dead_night(const NotifyRequest& request) {
   if (is_watcher) night_watch::wait_for_end_of(request.pid);
   if (!turn) turn = night_watch::take_turn(file, night_watch::kOtherSpeakerMax);
   const Outbox outbox = read_outbox(file);
-  if (cluster.notify.empty() || contains(outbox.decided, request.after_night))
+  if (cluster.notify.empty() || night_watch::has_decided(outbox, request.after_night))
     return ExitCode::pass;
   NightReport night = night_watch::what_it_had(cluster, outbox, request.after_night);
   if (contains(outbox.decided, night.night_id)) return ExitCode::pass;

@@ -7,7 +7,7 @@
 
 namespace ernstfall {
 
-// systemd's id of this start of the unit, or else a new one.
+// systemd's id of this start of the unit, and a part of its own: all jobs of cron share that id.
 std::string new_invocation();
 
 class NightWatch {

@@ -89,29 +89,45 @@ TEST_F(NightMessages, TheLastGoodRecipientsHearOfAFileThatHasLostThem) {
 }
 
 // The recipient of `start` is the nightly run's child, and so can end it at a known moment.
-TEST_F(NightMessages, ADeathIsToldOnceAlthoughTheUnitAsksToo) {
-  ::setenv("INVOCATION_ID", "ID", 1);  // the same each time, as under cron
-  write("own/calm.yaml",
-        "title: calm\ntags: [nightly]\nprobes: [{probe: node.reach, on: prod}]\nfaults: [{fault: "
-        "unit.kill, on: prod, "
-        "hold: 1s, with: {unit: none.service}}]\n");
-  write("home.yaml", std::string(kNodes) + "nights: {faults: nightly}\n" + kPhone +
-                         "  - {kind: command, command: [./end], on: [start]}\n");
-  for (const int signal : {SIGKILL, SIGSEGV}) {
-    script("end", fmt::format("prlimit --pid $PPID --core=0\nkill -{} $PPID", signal));
+class DyingNight : public NightMessages {
+ protected:
+  DyingNight() {
+    ::setenv("INVOCATION_ID", "ID", 1);  // the same each time, as under cron
+    write("own/calm.yaml",
+          "title: calm\ntags: [nightly]\nprobes: [{probe: node.reach, on: prod}]\n"
+          "faults: [{fault: unit.kill, on: prod, hold: 1s, with: {unit: none.service}}]\n");
+    write("home.yaml", std::string(kNodes) + "nights: {faults: nightly}\n" + kPhone +
+                           "  - {kind: command, command: [./end], on: [start]}\n");
+  }
+  ~DyingNight() override { ::unsetenv("INVOCATION_ID"); }
+
+  std::string told_of_death_by(const std::string& commands) {
+    script("end", commands);
     const ProcessResult died = night({"--yes", "--scenarios", beside("own")});
-    ASSERT_FALSE(died.ok()) << died.err;
+    EXPECT_FALSE(died.ok()) << died.err;
     const Deadline deadline = Deadline::after(std::chrono::seconds(60));
-    while (told().empty() && !deadline.expired())
+    while (told().find("the nightly run died") == std::string::npos && !deadline.expired())
       sleep_until(Deadline::after(std::chrono::milliseconds(100)), {});
-    const std::string message = told();
+    return told();
+  }
+};
+
+TEST_F(DyingNight, IsToldOnceAlthoughTheUnitAsksToo) {
+  for (const int signal : {SIGKILL, SIGSEGV}) {
+    const std::string message =
+        told_of_death_by(fmt::format("prlimit --pid $PPID --core=0\nkill -{} $PPID", signal));
     EXPECT_THAT(message, AllOf(HasSubstr("the nightly run died"), HasSubstr("night.html"),
-                               Not(HasSubstr("Not delivered"))))
-        << died.err;
+                               Not(HasSubstr("Not delivered"))));
     EXPECT_TRUE(run({"notify", "--cluster", beside("home.yaml"), "--after-night", "ID"}).ok());
     EXPECT_EQ(told(), message);
   }
-  ::unsetenv("INVOCATION_ID");
+}
+
+TEST_F(DyingNight, IsToldAlthoughASecondOneWasRefusedMeanwhile) {
+  const std::string second = shell_quote(
+      {"night", "--cluster", beside("home.yaml"), "--yes", "--scenarios", beside("missing")});
+  EXPECT_THAT(told_of_death_by("INVOCATION_ID=ID /proc/$PPID/exe " + second + "\nkill -9 $PPID"),
+              HasSubstr("the nightly run died"));
 }
 
 }  // namespace
