@@ -129,6 +129,11 @@ lab_test(standby_database 1500 standby with_database database_rehearsal database
          LOAD machine COVERS harness/execution/rehearsal/companions tests/e2e/standby/)
 lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follows_upgrade roll_back LOAD machine
          COVERS ${entry_code})
+set(gate_code harness/analysis/gate/ harness/commands/gate/ harness/analysis/check/rollout/ tests/e2e/upgrades/)
+lab_test(upgrades 2700 upgrades stray_pod tie_pod good_image broken_image library kubernetes LOAD machine
+         COVERS ${gate_code})
+lab_test(upgrades_kernel 500 upgrades --topology ${CMAKE_CURRENT_LIST_DIR}/topologies/virtual-standby.yaml kernel
+         COVERS ${gate_code})
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
 lab_test(owner_k3s_nights 2800 owner_k3s "nights 1" take_all "nights 3" LOAD machine)
 lab_test(outage 800 outage bad_boots foreign_holder power_cut prod_returns day_after

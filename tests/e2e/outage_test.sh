@@ -8,6 +8,7 @@
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 . "$top/tests/e2e/as_owner.sh"
+. "$top/tests/e2e/paste_commands.sh"
 [[ $topology != *k3s* ]] || need_kubernetes
 unset ERNSTFALL_OPENCLOUD
 bring_lab_up
@@ -48,20 +49,6 @@ check_says() { # PATTERN
   local began=$SECONDS
   check "check says: $1" answers 1 "$1" check || return
   say "it took $((SECONDS - began)) s"
-}
-
-# Each block goes to its node as it stands.
-paste_commands() { # FILE TITLE
-  local block
-  rm -f "$work"/block-*
-  awk -v title="$2" -v to="$work/block" '
-    /^[^ ]/ && blocks {exit}
-    $0 ~ title {found = 1}
-    found && /^  (on|auf) [a-z]+:$/ {file = sprintf("%s-%02d-%s", to, ++blocks, $2); next}
-    blocks && /^    / {print >file}' "$1"
-  for block in "$work"/block-*; do
-    plant "$(basename "${block##*-}" :)" "$(cat "$block")"
-  done
 }
 
 power_cut() {

@@ -57,7 +57,10 @@ class LintWorld {
     facts.read_utc = "2026-12-19T02:00:00Z";
     facts.service = service_;
     facts.power_controls["prod"] = {};
-    if (service_) facts.target = parse_upgrade_target({"k3s=1.32.5", "opencloud=7.2"}).value();
+    if (service_) {
+      facts.target = parse_upgrade_target({"k3s=1.32.5", "opencloud=7.2"}).value();
+      facts.target.image = "opencloudeu/opencloud:7.2.1";
+    }
     for (const auto& node : cluster_.nodes) {
       for (const char* family : {"host", "drbd", "k8s"}) {
         const auto said = answers_.find({node.name, family});

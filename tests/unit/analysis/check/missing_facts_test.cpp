@@ -97,6 +97,10 @@ ClusterFacts with_defect(std::string_view rule) {
     world.plant("load", "k8s", R"("serves":"cloud")", "");
     world.cluster().runbook.emplace().restore.emplace_back().run = {"kubectl", "scale"};
   }
+  if (rule == "upgrade.image") world.plant("load", "k8s", "opencloud:7.2.1", "opencloud:7.1.0");
+  if (rule == "upgrade.new-pod")
+    world.plant("load", "k8s", R"("spec":{"podCIDR")",
+                R"("spec":{"taints":[{"key":"a","effect":"NoSchedule"}],"podCIDR")");
   ClusterFacts facts = world.facts();
   if (rule.ends_with("-path") || rule == "upgrade.search-index")
     facts.target = parse_upgrade_target({"k3s=1.33", "opencloud=9.1"}).value();

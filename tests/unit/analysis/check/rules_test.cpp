@@ -70,7 +70,8 @@ TEST(LintRules, EachHasItsPlantedDefect) {
       "service.plain-text",     "service.durable-uploads", "upgrade.kubernetes-path",
       "upgrade.service-path",   "path.one-node",           "path.failback",
       "ha.flush-proxy",         "upgrade.search-index",    "host.power-control",
-      "service.login-provider", "service.stuck-uploads"};
+      "service.login-provider", "service.stuck-uploads",   "upgrade.image",
+      "upgrade.new-pod"};
   for (const Planted& one : kPlanted) planted.insert(one.rule);
   for (const LintRule* rule : lint_rules())
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";
