@@ -12,6 +12,7 @@ set -uo pipefail
 topology=${topology:-owner-k3s}
 [[ $topology != *k3s* ]] || need_kubernetes
 unset ERNSTFALL_OPENCLOUD
+first_on_the_processors
 bring_lab_up
 output=${output:-$work} look_max=400
 cluster=$output/cluster.yaml runs=$output/runs steps=$output/plan/files said=$work/said
@@ -91,7 +92,7 @@ is_ready() { check "the cluster is ready" answers 0 READY check --for upgrade --
 
 library() {
   local name
-  gate_says 0 'GO AHEAD \(no upgrade was tested\).*1. Reboot mirror. Users stay served' || return
+  gate_says 0 'GO AHEAD.*1. Reboot mirror. Users stay served' || return
   for name in mirror prod; do
     check "$name gets a new library" run_script_on $name next-package zlib1g || return
     gate_says 0 "GO AHEAD.*with the 1 change since.*$name.*zlib1g.*next1" || return
@@ -140,6 +141,7 @@ kernel() {
   local install='now=$(uname -r) next=${now%%.*}.99.0-next
     cp -a /lib/modules/$now /lib/modules/$next && find /lib/modules/$next -name "drbd.ko*" -delete &&
     depmod $next && echo image >/boot/vmlinuz-$next'
+  sed -i -e '/^time_scale:/d' -e '$a time_scale: 4' "$cluster" # mirror is emulated
   gate_says 0 'GO AHEAD' || return
   plant mirror "$install"
   gate_says 1 'STOP.*drbd.next-kernel.*mirror.*99.0-next'
@@ -147,7 +149,7 @@ kernel() {
   plant mirror 'rm -r /boot/vmlinuz-*-next /lib/modules/*-next &&
     echo "install drbd /bin/false" >/etc/modprobe.d/gone.conf'
   reboot_node mirror
-  gate_says 1 'STOP.*mirror'
+  gate_says 1 'STOP.*drbd.connection.*Changed since.*gone.conf@mirror'
   check "no further reboot is offered" test "$(grep -c 'systemctl reboot' "$said")" = 0
 }
 

@@ -65,7 +65,8 @@ class Gate {
     auto installed = ask_installed(*nodes, stop_);
     // A node that cannot be asked is one of the reasons why the gate stays shut, and no error.
     if (!installed && report_.may_be_tested()) return tl::unexpected(std::move(installed.error()));
-    if (!installed) return {};
+    // What could not be read would be listed as removed.
+    if (!installed || report_.check.may_be_tested() == LintOutcome::State::unknown) return {};
     today_ = std::move(*installed);
     report_.nodes_without_packages = nodes_without_packages(today_.inventory(), cluster_);
     if (tests_.is_only_trial) report_.rehearsal = earlier_rehearsal(past_.runs, today_);
