@@ -179,6 +179,7 @@ lab_test(trial_opencloud 1600 trial ${with_registry} opencloud_users opencloud_u
          opencloud_for_real LOAD machine)
 lab_test(loss_on_copy 1500 protection "copy_agrees 10" take_durable_uploads "copy_loses nothing"
          LOAD machine)
+lab_test(sizes 900 sizes LOAD machine)
 lab_test(gap 18000 gap LOAD machine)
 lab_test(archive_memory 600 archive "bare_system bookworm" night_memory LOAD machine
          BUILD 700 quickstart --archive x86_64)

@@ -142,7 +142,7 @@ kernel() {
     cp -a /lib/modules/$now /lib/modules/$next && find /lib/modules/$next -name "drbd.ko*" -delete &&
     depmod $next && echo image >/boot/vmlinuz-$next'
   sed -i -e '/^time_scale:/d' -e '$a time_scale: 4' "$cluster" # mirror is emulated
-  gate_says 0 'GO AHEAD' || return
+  gate_says 0 'GO AHEAD \(no upgrade was tested\)' || return
   plant mirror "$install"
   gate_says 1 'STOP.*drbd.next-kernel.*mirror.*99.0-next'
   # A lab's machines get their kernel from outside, so the one that boots loses its module instead.
