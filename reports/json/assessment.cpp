@@ -83,6 +83,25 @@ void rule_fields(JsonFields& fields, const RuleResult& result, const Assessment&
   });
 }
 
+void time_cost_fields(JsonFields& fields, const TimeCost& time) {
+  fields("basis", time.basis);
+  fields("until", time.until);
+  fields("ms", time.ms);
+  fields("text", clauses(time.words, time.note));
+}
+
+void node_cost_fields(JsonFields& fields, const NodeCost& cost) {
+  fields("node", cost.node);
+  fields("outage", cost.time, time_cost_fields);
+  fields("predicted_outage", cost.predicted, time_cost_fields);
+  fields("data", cost.data, [](JsonFields& one, const DataCost& data) {
+    one("basis", data.basis);
+    one.only_if(data.basis != Basis::unknown, "lost", data.lost);
+    one("acknowledged", data.acknowledged);
+    one("text", clauses(data.words, data.note));
+  });
+}
+
 void gap_fields(JsonFields& fields, const Gap& gap) {
   fields("rule", rule_entry(gap.rule).id);
   fields("state", named(kRuleVerdicts, gap.state).name);
@@ -119,6 +138,12 @@ void json_fields(JsonFields& fields, const Assessment& assessment) {
   fields("rules", assessment.rules, [&assessment](JsonFields& one, const RuleResult& rule) {
     rule_fields(one, rule, assessment);
   });
+  fields("nodes", assessment.nodes, node_cost_fields);
+  fields("changes", assessment.changes, [](JsonFields& one, const BestChange& change) {
+    one("what", change.what);
+    one("gain", change.gain);
+  });
+  fields("rehearsal", assessment.rehearsal, run_link_fields);
   fields("faults", assessment.needs, need_fields);
   fields("everyday", assessment.everyday, everyday_fields);
   fields("year", assessment.year);
@@ -128,6 +153,7 @@ void json_fields(JsonFields& fields, const Assessment& assessment) {
            one("fault", assessment.needs[point.need].need.id());
            one("text", point.why);
            one("operator_helps", point.operator_helps);
+           one("basis", point.run ? Basis::measured : Basis::predicted);
            one("run", point.run, run_link_fields);
          });
   fields("next", assessment.next, [](JsonFields& one, const NextClass& next) {

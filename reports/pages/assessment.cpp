@@ -6,22 +6,13 @@
 #include <cmath>
 
 #include "reports/document.h"
+#include "reports/pages/assessment_glance.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/year.h"
 #include "reports/render.h"
 
 namespace ernstfall {
 namespace {
-
-// with what it is at most, where it is unknown
-Text meaning_of(const Assessment& assessment) {
-  if (assessment.cluster_class == ClusterClass::data_ha &&
-      assessment.has(AssessRule::unattended, Verdict::pass))
-    return Msg::run_class_data_ha_unattended;
-  const Text meaning = class_meaning(assessment.cluster_class);
-  if (assessment.cluster_class != ClusterClass::unknown) return meaning;
-  return with_note(meaning, {Msg::assess_at_most, {class_word(assessment.at_most)}});
-}
 
 Text runs_text(const Assessment& assessment) {
   if (assessment.counted == 0) return Msg::assess_no_runs;
@@ -98,21 +89,6 @@ Text other_runs_text(const Assessment& assessment) {
   return {Msg::assess_other_runs_about, {std::move(names)}};
 }
 
-Tone tone_of(ClusterClass value) {
-  switch (value) {
-    case ClusterClass::ha:
-    case ClusterClass::data_ha:
-      return Tone::good;
-    case ClusterClass::backup_like:
-      return Tone::between;
-    case ClusterClass::unsafe:
-      return Tone::bad;
-    case ClusterClass::unknown:
-      break;
-  }
-  return Tone::unclear;
-}
-
 // Under a pair of faults only the data has to survive, not the service.
 Cell outcome_cell(const NeedResult& result) {
   Cell cell(words_for(result.outcome), Tone::unclear);
@@ -158,17 +134,21 @@ class AssessmentPage {
   Document page() const {
     Document page;
     page.title = {Msg::assess_title, {a_.cluster}};
-    page.about = {{{}, runs_text(a_)}};
-    page.finding = {tone_of(a_.cluster_class), class_word(a_.cluster_class), meaning_of(a_)};
-    page.sections = {
-        {{},
-         {Paragraph{sentences(a_.why), Weight::lead}, Paragraph{target_text(a_), Weight::small}}},
-        single_points(),
-        matrix(),
-        everyday(),
-        {Msg::year_title, {Paragraph{year_text(a_.year)}, year_table(a_.year, view_)}},
-        rules()};
+    if (const auto& survey = a_.settings.survey)
+      page.about.emplace_back(Text(), Text(Msg::glance_checked, {UtcValue{survey->utc}}));
+    page.about.emplace_back(Text(), a_.has_faults() ? runs_text(a_) : Msg::glance_no_faults);
+    page.finding = class_finding(a_);
+    page.sections = {glance_section(a_, view_), sources_section(a_, view_)};
+    if (a_.has_faults())
+      page.sections.insert(
+          page.sections.end(),
+          {single_points(),
+           matrix(),
+           everyday(),
+           {Msg::year_title, {Paragraph{year_text(a_.year)}, year_table(a_.year, view_)}},
+           rules()});
     for (const NextClass& next : a_.next) page.sections.push_back(gaps(next));
+    if (!a_.has_faults()) page.sections.push_back(untested_section(a_));
     page.sections.push_back(left_out());
     page.sections.push_back(differences());
     page.sections.push_back({{},
@@ -194,7 +174,7 @@ class AssessmentPage {
     Items items;
     for (const SinglePoint& point : a_.single_points) {
       items.items.emplace_back(point.why);
-      items.items.back().links.push_back(link_to(point.run));
+      if (point.run) items.items.back().links.push_back(link_to(point.run));
     }
     if (items.items.empty()) return {Msg::assess_single_points, {Paragraph{no_single_points(a_)}}};
     return {Msg::assess_single_points, {std::move(items)}};
@@ -217,7 +197,7 @@ class AssessmentPage {
                             view_.brief() && result.safe ? Text() : copies_text(result),
                             std::move(runs)});
     }
-    return {Msg::assess_faults, {std::move(table)}};
+    return {Msg::assess_faults, {std::move(table), Paragraph{target_text(a_), Weight::small}}};
   }
 
   // Lists what is not met or untested, and only counts the rest.
@@ -249,7 +229,7 @@ class AssessmentPage {
     for (const RuleResult& result : a_.rules) {
       const RuleEntry& entry = rule_entry(result.rule);
       Table evidence{{}, {{Msg::assess_state}, {Msg::assess_evidence}, {Msg::assess_run}}};
-      for (const RunFinding& statement : result.statements) {
+      for (const RunFinding& statement : grouped(result.statements)) {
         Cell run{Text()};
         if (statement.run) run.links.push_back(link_to(statement.run));
         evidence.rows.push_back(
@@ -265,9 +245,10 @@ class AssessmentPage {
     return {Msg::assess_rules, {std::move(all)}};
   }
 
-  static Section gaps(const NextClass& next) {
+  Section gaps(const NextClass& next) const {
     Conclusions all;
     for (const Gap& gap : next.gaps) {
+      if (gap.state != Verdict::fail && !a_.has_faults()) continue;
       Conclusion one{tone_of(gap.state), named(kRuleVerdicts, gap.state).words,
                      rule_entry(gap.rule).id, gap.missing};
       for (const GapOption& option : gap.options) {

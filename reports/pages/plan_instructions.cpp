@@ -78,9 +78,10 @@ std::string render_instructions(const PlanReport& report, Language language,
   }
   if (last.empty()) return write_markdown(page, language);
   // A new folder of runs, because those from before the steps would count.
-  const std::string assess = shell_quote(
-      {"ernstfall", "assess", "--cluster", last + "/cluster.yaml", "--runs", "../real", "--output",
-       "../real", "--target", fmt::format("{:g}s", report.target_ms / 1000), "--yes"});
+  const std::string assess =
+      shell_quote({"ernstfall", "assess", "--cluster", last + "/cluster.yaml", "--scenario", "all",
+                   "--runs", "../real", "--output", "../real", "--target",
+                   fmt::format("{:g}s", report.target_ms / 1000), "--yes"});
   page.sections.push_back(
       {Msg::plan_at_last,
        {Items{{}, {to_paste(assess)}}, Paragraph{{Msg::plan_pair_consent, {report.cluster}}}}});

@@ -10,19 +10,18 @@ namespace {
 
 class PathPicture {
  public:
-  PathPicture(const LintReport& report, Language language)
-      : hops_(report.path.hops), nodes_(report.nodes), language_(language) {
+  PathPicture(const UserPath& path, Argv nodes, const Argv& single_points, Language language)
+      : hops_(path.hops),
+        nodes_(std::move(nodes)),
+        single_points_(single_points),
+        language_(language) {
     for (const Hop& hop : hops_)
       for (const std::string& node : hop.nodes) add_once(nodes_, node);
   }
 
   std::string svg() {
-    const std::size_t height = y_of(hops_.size()) - (kRow / 4);
-    for (const std::string& node : nodes_)
-      back_ += fmt::format(
-          R"(<rect x="{}" y="0" width="{}" height="{}" rx="8"/><text class="node" x="{}" y="22">{}</text>)",
-          x_of(node) - (kColumn / 2) + 4, kColumn - 8, height, x_of(node),
-          escape_html(elide(node, 14)));
+    const std::size_t height = y_of(hops_.size()) - (kRow / 4) + (single_points_.empty() ? 0 : 12);
+    for (const std::string& node : nodes_) draw_node(node, height);
     for (std::size_t row = 0; row < hops_.size(); ++row) draw_hop(row);
     return fmt::format(
         R"(<div class="path"><svg role="img" aria-label="{}" width="{}" height="{}">{}{}</svg></div>)",
@@ -32,13 +31,24 @@ class PathPicture {
 
  private:
   static constexpr std::size_t kLabels = 290;
-  static constexpr std::size_t kColumn = 110;
-  static constexpr std::size_t kRow = 34;
+  static constexpr std::size_t kColumn = 160;
+  static constexpr std::size_t kRow = 26;
 
-  static std::size_t y_of(std::size_t row) { return 52 + (kRow * row); }
+  static std::size_t y_of(std::size_t row) { return 44 + (kRow * row); }
   std::size_t x_of(const std::string& node) const {
     return kLabels + (kColumn / 2) +
            (kColumn * static_cast<std::size_t>(std::ranges::find(nodes_, node) - nodes_.begin()));
+  }
+
+  void draw_node(const std::string& node, std::size_t height) {
+    const bool is_single = contains(single_points_, node);
+    back_ += fmt::format(
+        R"(<rect{} x="{}" y="0" width="{}" height="{}" rx="8"/><text class="node" x="{}" y="22">{}</text>)",
+        is_single ? R"( class="single")" : "", x_of(node) - (kColumn / 2) + 4, kColumn - 8, height,
+        x_of(node), escape_html(elide(node, 14)));
+    if (is_single)
+      marks_ += fmt::format(R"(<text class="single" x="{}" y="{}">{}</text>)", x_of(node),
+                            height - 9, escape_html(say(language_, Msg::glance_single_point)));
   }
 
   void draw_hop(std::size_t row) {
@@ -66,6 +76,7 @@ class PathPicture {
 
   const std::vector<Hop>& hops_;
   Argv nodes_;
+  const Argv& single_points_;
   Language language_;
   std::size_t previous_ = 0;  // the last row that a request has passed
   std::string back_;
@@ -84,11 +95,7 @@ std::vector<Text> loss_lines(const NodeLoss& loss, const UserPath& path) {
   }
   if (loss.is_only_control) lines.emplace_back(Msg::loss_control);
   if (loss.has_second_copy) lines.emplace_back(Msg::loss_second_copy);
-  // Nobody knows on which nodes these parts depend.
-  std::vector<Text> unknown = path.unrecognised;
-  for (const Hop& hop : path.hops)
-    for (const Text& part : hop.unrecognised)
-      if (part.id == Msg::unknown_storage) add_once(unknown, part);
+  const std::vector<Text> unknown = unplaced_parts(path);
   if (!unknown.empty() && !contains(loss.hops, &HopLoss::until, HopLoss::Until::unknown))
     lines.push_back({Msg::loss_more_unknown, {unknown}});
   if (lines.empty()) lines.emplace_back(Msg::loss_nothing);
@@ -96,6 +103,11 @@ std::vector<Text> loss_lines(const NodeLoss& loss, const UserPath& path) {
 }
 
 }  // namespace
+
+Picture path_picture(const UserPath& path, const Argv& nodes, const Argv& single_points,
+                     Language language) {
+  return {{}, PathPicture(path, nodes, single_points, language).svg(), Msg::path_legend};
+}
 
 Table loss_table(const LintReport& report) {
   Table table{Msg::loss_title, {{Msg::loss_node}, {Msg::loss_takes}}};
@@ -111,8 +123,7 @@ Table loss_table(const LintReport& report) {
 Section path_section(const LintReport& report, const View& view) {
   if (report.losses.empty()) return {};
   Section section{Msg::path_title,
-                  {Picture{{}, PathPicture(report, view.language).svg(), Msg::path_legend},
-                   loss_table(report)}};
+                  {path_picture(report.path, report.nodes, {}, view.language), loss_table(report)}};
   Items others{Msg::loss_only_here, {}};
   for (const NodeLoss& loss : report.losses)
     if (!loss.only_here.empty())

@@ -6,6 +6,9 @@
 
 namespace ernstfall {
 
+// `single_points` are the nodes to mark.
+Picture path_picture(const UserPath& path, const Argv& nodes, const Argv& single_points,
+                     Language language);
 Table loss_table(const LintReport& report);
 Section path_section(const LintReport& report, const View& view);
 

@@ -5,6 +5,7 @@
 #include "harness/analysis/assess/assessment.h"
 #include "harness/analysis/assess/everyday.h"
 #include "harness/analysis/assess/gaps.h"
+#include "harness/analysis/assess/nodes.h"
 #include "harness/analysis/assess/plan.h"
 #include "harness/analysis/assess/rules.h"
 #include "harness/foundation/core/lists.h"
@@ -62,6 +63,10 @@ void judge_need(RuleResult& result, std::size_t index, const Assessment& assessm
   const TextValue titles = std::vector<Text>{title};
   std::vector<RunFinding> statements =
       statements_of(result.rule, need.runs, title, assessment.settings);
+  if (std::ranges::all_of(statements,
+                          [](const RunFinding& one) { return one.verdict == Verdict::unknown; }))
+    if (auto predicted = predicted_miss(result.rule, index, assessment))
+      statements.push_back(std::move(*predicted));
   if (std::ranges::any_of(need.left_out, [](const RunFinding& out) {
         return out.run->may_hide && out.run->problem.empty();
       }))
@@ -105,6 +110,8 @@ RuleResult judge_rule(AssessRule rule, const Assessment& assessment, const Rows&
   for (std::size_t i = 0; i < assessment.needs.size(); ++i) judge_need(result, i, assessment);
   if (is_safety_rule(rule))
     judge_other_runs(result, runs, pluck(assessment.needs, &NeedResult::need));
+  if (rule == AssessRule::service_loss)
+    if (auto loss = loss_on_copy(assessment)) result.add(std::move(*loss));
   std::ranges::stable_sort(result.statements, std::greater(), &RunFinding::verdict);
   return result;
 }
@@ -193,6 +200,15 @@ void decide(Assessment& assessment) {
   }
   assessment.cluster_class = assessment.at_most;
   if (assessment.at_most == ClusterClass::unsafe) return;
+  assessment.why = plain_reasons(assessment);
+  const std::string not_met = rule_ids(assessment, Verdict::fail, ClusterClass::ha);
+  if (!assessment.has_faults()) {
+    assessment.cluster_class = ClusterClass::unknown;
+    if (assessment.why.empty() && !not_met.empty())
+      assessment.why.push_back({Msg::why_not_better, {not_met}});
+    assessment.why.emplace_back(Msg::why_only_predicted);
+    return;
+  }
   const std::string missing = rule_ids(assessment, Verdict::unknown, assessment.at_most);
   if (!missing.empty()) {
     assessment.cluster_class = ClusterClass::unknown;
@@ -201,7 +217,6 @@ void decide(Assessment& assessment) {
   } else {
     assessment.why.emplace_back(Msg::why_class);
   }
-  const std::string not_met = rule_ids(assessment, Verdict::fail, ClusterClass::ha);
   if (!not_met.empty()) assessment.why.push_back({Msg::why_not_better, {not_met}});
   const bool blocks_untested = std::ranges::any_of(assessment.rules, [](const RuleResult& result) {
     return rule_entry(result.rule).breaks && result.state == Verdict::unknown;
@@ -217,15 +232,17 @@ void note_untested_events(Assessment& assessment) {
   if (!titles.empty()) assessment.why.push_back({Msg::why_not_tested, {std::move(titles)}});
 }
 
-// As the newest run that can be read has it.
-Result<Cluster> assessed_cluster(const Rows& runs) {
-  if (runs.empty()) return fail(Errc::usage, "an assessment needs runs");
+// As it is today, or else as the newest run that can be read has it.
+Result<Cluster> assessed_cluster(const Rows& runs, const Survey* survey) {
+  if (runs.empty() && survey == nullptr) return fail(Errc::usage, "an assessment needs runs");
   std::set<std::string> names;
+  if (survey != nullptr) names.insert(survey->cluster.name);
   for (const Row& run : runs) names.insert(run->made_with->cluster.name);
   names.erase("");
   if (names.size() > 1)
     return fail(Errc::usage, "these runs are of more than one cluster: {}",
                 join(Argv(names.begin(), names.end()), ", "));
+  if (survey != nullptr) return survey->cluster;
   const Row& newest = *std::ranges::max_element(
       runs, {}, [](const Row& run) { return std::pair(run->problem.empty(), run->started_utc); });
   return newest->made_with->cluster;
@@ -245,11 +262,12 @@ void take_counted(Assessment& assessment, const Rows& runs) {
   assessment.counted = runs.size();
   assessment.differences = differences_of(runs);
   for (const Row& run : runs) {
-    if (judge_safety(AssessRule::service_loss, run, {}).verdict == Verdict::pass)
-      ++assessment.loss_known;
     const std::string& started = run->started_utc;
     if (assessment.from_utc.empty() || started < assessment.from_utc) assessment.from_utc = started;
     assessment.to_utc = std::max(assessment.to_utc, started);
+    if (run->rehearsal) continue;  // nothing failed in it
+    if (judge_safety(AssessRule::service_loss, run, {}).verdict == Verdict::pass)
+      ++assessment.loss_known;
     const auto has_it = [&run](const NeedResult& need) { return contains(need.runs, run); };
     if (std::ranges::none_of(assessment.needs, has_it) && !everyday_kind(*run))
       assessment.other_runs.push_back(run);
@@ -259,7 +277,7 @@ void take_counted(Assessment& assessment, const Rows& runs) {
 }  // namespace
 
 Result<Assessment> assess_runs(const Rows& runs, const AssessSettings& settings) {
-  ERNSTFALL_TRY(const Cluster cluster, assessed_cluster(runs));
+  ERNSTFALL_TRY(const Cluster cluster, assessed_cluster(runs, settings.survey.get()));
   ERNSTFALL_TRY(const std::vector<FaultNeed> needs, needs_of(cluster));
   const Rows counting = counted(runs, CountedFor::assessment);
   // A broken invariant counts, whatever else is wrong with the run.
@@ -271,18 +289,28 @@ Result<Assessment> assess_runs(const Rows& runs, const AssessSettings& settings)
   for (const FaultNeed& need : needs) assessment.needs.push_back(result_of_need(need, runs));
   assessment.everyday = everyday_results(whole, cluster);
   take_counted(assessment, counting);
+  cost_nodes(assessment, cluster, whole);
   for (const RuleEntry& entry : assessment_rules())
     assessment.rules.push_back(judge_rule(entry.rule, assessment, whole, cluster));
   decide(assessment);
-  if (cluster.is_in_docker() && assessment.cluster_class != ClusterClass::unsafe) {
+  assessment.is_in_docker = cluster.is_in_docker();
+  if (assessment.is_in_docker && assessment.cluster_class != ClusterClass::unsafe) {
     assessment.cluster_class = ClusterClass::unknown;
     assessment.why = {Msg::limit_docker};
   }
-  note_untested_events(assessment);
+  if (assessment.has_faults()) note_untested_events(assessment);
   assessment.year = year_of(assessment, cluster);
   find_single_points(assessment, cluster);
   find_gaps(assessment, cluster, counting);
+  find_best_changes(assessment);
   return assessment;
+}
+
+bool Assessment::has_faults() const {
+  const auto has_runs = [](const auto& result) { return !result.runs.empty(); };
+  const auto has_left_out = [](const NeedResult& result) { return !result.left_out.empty(); };
+  return std::ranges::any_of(needs, has_runs) || std::ranges::any_of(needs, has_left_out) ||
+         std::ranges::any_of(everyday, has_runs);
 }
 
 ExitCode exit_code_for(const Assessment& assessment) {

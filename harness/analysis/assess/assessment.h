@@ -5,7 +5,8 @@
 //   read_rows -> assess_runs -> render() (reports/render.h)
 //
 // A rule is met, not met, or untested. Missing data never meets a rule: a fault never injected, a
-// run that does not count, or an unmeasured value leaves it untested.
+// run that does not count, or an unmeasured value leaves it untested. A prediction
+// can miss a rule, but never meets one.
 #pragma once
 
 #include <optional>
@@ -13,8 +14,10 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/analysis/assess/node_cost.h"
 #include "harness/analysis/assess/year.h"
 #include "harness/analysis/table/row.h"
+#include "harness/execution/path/path.h"
 #include "harness/foundation/core/exit_code.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/result.h"
@@ -172,13 +175,9 @@ struct SinglePoint {
   std::string component;  // "load", "load - prod"
   Text why;
   bool operator_helps = false;
-  Row run;
+  Row run;  // none: it is predicted
 };
 
-struct GapOption {
-  Text what;
-  Text trade_off;
-};
 // What stands between the cluster and a class.
 struct Gap {
   AssessRule rule;
@@ -186,16 +185,28 @@ struct Gap {
   Text missing;
   std::vector<GapOption> options;
   std::vector<std::size_t> evidence;  // indices in the statements of the rule
+
+  struct FirstOption {
+    std::size_t need = 0;
+    Text what;
+  };
+  std::vector<FirstOption> first_options = {};  // for each fault that misses a rule of recovery
 };
 struct NextClass {
   ClusterClass value;
   std::vector<Gap> gaps;
 };
 
+struct BestChange {
+  Text what;
+  Text gain;  // as predicted; may be empty
+};
+
 struct AssessSettings {
   std::optional<double> target_ms;      // users cut off at most; none: each scenario's own rto_max
   std::optional<YearConfig> year = {};  // none: that of the newest run's cluster file
   std::vector<JournalCount> journals = {};
+  std::shared_ptr<const Survey> survey = {};  // none: there are only runs
 };
 
 struct Assessment {
@@ -209,6 +220,11 @@ struct Assessment {
   std::vector<Text> why;  // of the class, in a few sentences
   std::size_t counted = 0;
   std::size_t loss_known = 0;  // of these: every acknowledged write was read back
+  bool is_in_docker = false;   // then it has no class
+  UserPath path;               // as `check` found it, or else by the cluster file
+  Row rehearsal;               // that the predictions rest on; may be none
+  std::vector<NodeCost> nodes;
+  std::vector<BestChange> changes;
   std::vector<NeedResult> needs;
   std::vector<EverydayResult> everyday;
   Year year;
@@ -223,9 +239,12 @@ struct Assessment {
     const RuleResult* const result = find_by(rules, &RuleResult::rule, rule);
     return result != nullptr && result->state == state;
   }
+  // Whether any fault or everyday event has a run, even one that does not count.
+  bool has_faults() const;
 };
 
-// Pure. The newest run defines the cluster. Errc::usage: no runs, or those of several clusters.
+// Pure. The survey defines the cluster, or else the newest run. Errc::usage: there is neither, or the
+// runs are of several clusters.
 Result<Assessment> assess_runs(const Rows& runs, const AssessSettings& settings);
 ExitCode exit_code_for(const Assessment& assessment);
 

@@ -39,13 +39,16 @@ Row fenced_in(const Rows& counted, const Node& node) {
   return nullptr;
 }
 
+bool runs_sbd(const RunRow& run, const Node& node) {
+  return run.made_with->environment.contains("node: " + node.name + " unit sbd.service");
+}
+
 // Cut off from everyone, the node reset itself before the undo, and there were never two writers.
 // One such run without a reset outweighs all others.
 std::optional<RunFinding> judge_self_reset(const Rows& counted, const Node& node) {
   std::optional<RunFinding> answer;
   for (const Row& run : counted) {
-    if (!run->made_with->environment.contains("node: " + node.name + " unit sbd.service") ||
-        !is_run_of(*run, {NeedKind::data_isolated, node.name, {}}))
+    if (!runs_sbd(*run, node) || !is_run_of(*run, {NeedKind::data_isolated, node.name, {}}))
       continue;
     const FaultResult& fault = run->faults.front();
     if (!fault.reset_at || !fault.effect_at)
@@ -58,14 +61,21 @@ std::optional<RunFinding> judge_self_reset(const Rows& counted, const Node& node
 }
 
 std::vector<RunFinding> judge_power(const Rows& counted, const Cluster& cluster) {
+  // A cluster file gets its power controls only when faults need them.
+  const bool has_faults =
+      std::ranges::any_of(counted, [](const Row& run) { return !run->rehearsal; });
   std::vector<RunFinding> statements;
   for (const Node* node : data_nodes(cluster)) {
     const std::string kind(power_kind_name(node->power.kind));
     const std::optional<RunFinding> watchdog = judge_self_reset(counted, *node);
     if (watchdog && (watchdog->verdict == Verdict::pass || !can_be_fenced(*node)))
       statements.push_back(*watchdog);
+    else if (!can_be_fenced(*node) &&
+             std::ranges::any_of(counted, [node](const Row& run) { return runs_sbd(*run, *node); }))
+      statements.push_back({Verdict::unknown, {Msg::evidence_sbd_untested, {node->name}}});
     else if (node->power.kind == PowerConfig::Kind::none)
-      statements.push_back({Verdict::fail, {Msg::evidence_no_power, {node->name}}});
+      statements.push_back(
+          {has_faults ? Verdict::fail : Verdict::unknown, {Msg::evidence_no_power, {node->name}}});
     else if (says_unfenceable(*node))
       statements.push_back({Verdict::fail, {Msg::evidence_not_fenceable, {node->name}}});
     else if (const Row run = fenced_in(counted, *node))

@@ -5,7 +5,9 @@
 #include <set>
 
 #include "harness/analysis/assess/everyday.h"
+#include "harness/analysis/assess/nodes.h"
 #include "harness/analysis/assess/options.h"
+#include "harness/analysis/check/lint.h"
 #include "harness/analysis/run/drbd_quorum.h"
 #include "harness/analysis/run/protocol_advice.h"
 #include "harness/analysis/run/recovery/settings.h"
@@ -55,7 +57,7 @@ bool is_open(const RuleResult& result, const Node& node) {
   return std::ranges::any_of(result.statements, [&](const RunFinding& statement) {
     const Msg id = statement.text.id;
     const bool power = id == Msg::evidence_no_power || id == Msg::evidence_not_fenceable ||
-                       id == Msg::evidence_power_unproven;
+                       id == Msg::evidence_power_unproven || id == Msg::evidence_sbd_untested;
     return power && std::get<std::string>(statement.text.values.front()) == node.name;
   });
 }
@@ -73,6 +75,13 @@ bool quorum_is_on(const RuleResult& fencing) {
                 Msg::evidence_quorum_failed});
 }
 
+bool is_seen_synchronous(const Assessment& assessment) {
+  const auto& survey = assessment.settings.survey;
+  return survey && std::ranges::any_of(survey->check->outcomes, [](const LintOutcome& one) {
+           return one.rule->id == "drbd.protocol" && one.state == LintOutcome::State::passed;
+         });
+}
+
 // The cause of a loss comes first, except that "stop" leads if the copies cannot be trusted.
 void add_data_options(Gap& gap, const Assessment& assessment, const Cluster& cluster,
                       const std::vector<EarlyProtocol>& protocols) {
@@ -86,7 +95,7 @@ void add_data_options(Gap& gap, const Assessment& assessment, const Cluster& clu
   add_options(gap.options, data_options(gap.rule, cluster));
   add_options(gap.options, settings);
   const bool drbd_kept_all = assessment.has(AssessRule::block_loss, Verdict::pass);
-  if (gap.rule == AssessRule::service_loss && !drbd_kept_all)
+  if (gap.rule == AssessRule::service_loss && !drbd_kept_all && !is_seen_synchronous(assessment))
     add_options(gap.options, {{Msg::opt_protocol, Msg::opt_protocol_cost}});
 }
 
@@ -105,6 +114,27 @@ bool pings_often(const Rows& runs, const Cluster& cluster) {
   });
 }
 
+// `miss` is about a fault. What was seen to be its cause comes before the usual ways.
+std::vector<GapOption> options_of_miss(AssessRule rule, const RunFinding& miss,
+                                       const Assessment& assessment, const Cluster& cluster,
+                                       const Rows& runs, bool drbd_nine) {
+  const std::size_t index = miss.need.value_or(0);
+  const FaultNeed& need = assessment.needs[index].need;
+  std::vector<GapOption> options;
+  if (const NodeCost* cost = cost_of_need(assessment, index);
+      !miss.run && cost != nullptr && cost->predicted.mend && rule == AssessRule::served_again)
+    return {*cost->predicted.mend};
+  if (rule == AssessRule::served_again || rule == AssessRule::target)
+    for (const Row& run : runs)
+      if (!run->path_advice.empty() && is_run_of(*run, need))
+        add_options(options, {{run->path_advice, Msg::opt_hop_cost}});
+  if (rule == AssessRule::target && pings_often(runs, cluster))
+    add_options(options, {{Msg::opt_longest_phase, Msg::opt_reading_cost}});
+  else
+    add_options(options, options_for(rule, need, cluster, drbd_nine));
+  return options;
+}
+
 Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster& cluster,
            const Rows& runs, const std::vector<EarlyProtocol>& protocols, bool drbd_nine) {
   Gap gap{result.rule, result.state, {}, {}, {}};
@@ -118,16 +148,10 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
     if (!statement.need || !needs.insert(*statement.need).second) continue;
     const FaultNeed& need = assessment.needs[*statement.need].need;
     titles.push_back(need.title());
-    for (const Row& run : runs)
-      if (const Text& advice = run->path_advice;
-          missed &&
-          (result.rule == AssessRule::served_again || result.rule == AssessRule::target) &&
-          !advice.empty() && is_run_of(*run, need))
-        add_options(gap.options, {{advice, Msg::opt_hop_cost}});
-    if (missed && result.rule == AssessRule::target && pings_often(runs, cluster))
-      add_options(gap.options, {{Msg::opt_longest_phase, Msg::opt_reading_cost}});
-    else if (missed && !is_safety_rule(result.rule))
-      add_options(gap.options, options_for(result.rule, need, cluster, drbd_nine));
+    if (!missed || is_safety_rule(result.rule)) continue;
+    const auto own = options_of_miss(result.rule, statement, assessment, cluster, runs, drbd_nine);
+    add_options(gap.options, own);
+    if (!own.empty()) gap.first_options.push_back({*statement.need, own.front().what});
   }
   const bool canary = lacks_canary(result);
   if (result.rule == AssessRule::fencing) {
@@ -196,13 +220,27 @@ void find_single_points(Assessment& assessment, const Cluster& cluster) {
          operator_helps,
          worst});
   }
+  for (const NodeCost& cost : assessment.nodes) {
+    if (!cost.need || !cost.time.is_single_point()) continue;
+    const NeedResult& result = assessment.needs[*cost.need];
+    if (!cost.predicted.is_single_point() || !named.insert(key_of(cluster, result.need)).second)
+      continue;
+    assessment.single_points.push_back(
+        {*cost.need,
+         cost.node,
+         {Msg::sp_predicted,
+          {cost.node, roles_of(cluster, result.need), inner(cost.predicted.words)}},
+         cost.time.until == TimeCost::Until::person,
+         nullptr});
+  }
 }
 
 void find_gaps(Assessment& assessment, const Cluster& cluster, const Rows& runs) {
   std::vector<EarlyProtocol> protocols;
   bool drbd_nine = false;
   for (const Row& run : runs) {
-    if (run->lost_data) add_protocols(protocols, early_protocols(run->made_with->environment));
+    if (run->lost_data || (run == assessment.rehearsal && loss_on_copy(assessment)))
+      add_protocols(protocols, early_protocols(run->made_with->environment));
     for (const auto& [program, version] : run->versions)
       if (program.starts_with("drbd@") && quorum_support(version) == QuorumSupport::there)
         drbd_nine = true;

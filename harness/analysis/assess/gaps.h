@@ -8,5 +8,7 @@ namespace ernstfall {
 
 void find_single_points(Assessment& assessment, const Cluster& cluster);
 void find_gaps(Assessment& assessment, const Cluster& cluster, const Rows& runs);
+// After find_gaps().
+void find_best_changes(Assessment& assessment);
 
 }  // namespace ernstfall

@@ -263,6 +263,7 @@ RunReport assemble(const AssembleInput& input) {
   explain(report, run, input.settings);
   take_rehearsals(report, run, input);
   take_user_load(report, run);
+  unclassify_strain(report);
   if (!report.blind.empty())
     report.not_measured.insert(report.not_measured.begin(),
                                {Msg::obs_unknown, {inner(blind_text(report.blind))}});

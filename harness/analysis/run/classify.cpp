@@ -17,6 +17,13 @@ constexpr std::array kFurtherRules{std::pair{&kUndisturbed, Msg::reason_undistur
                                    std::pair{&kRecovers, Msg::reason_recovers},
                                    std::pair{&kOnVolume, Msg::reason_on_volume}};
 
+// What a second copy is there for.
+constexpr FaultTraits kFailures{
+    FaultTrait::node_dies,    FaultTrait::node_restarts, FaultTrait::node_isolated,
+    FaultTrait::node_hangs,   FaultTrait::link_cut,      FaultTrait::disk_fails,
+    FaultTrait::process_dies, FaultTrait::process_hangs, FaultTrait::pods_deleted,
+    FaultTrait::peer_told,    FaultTrait::quorum_lost,   FaultTrait::unit_restarted};
+
 Verdict holds_if(bool condition) {
   return condition ? Verdict::pass : Verdict::fail;
 }
@@ -120,6 +127,19 @@ void classify(RunReport& report, const RunFacts& facts) {
     return whole == Verdict::pass && !report.history_truncated ? ClusterClass::ha
                                                                : ClusterClass::unknown;
   }();
+}
+
+void unclassify_strain(RunReport& report) {
+  const auto is_failure = [](const FaultResult& fault) { return fault.traits.has_any(kFailures); };
+  const auto is_loss = [](const ClassReason& reason) {
+    return reason.rule.id == Msg::reason_nothing_lost && reason.verdict == Verdict::fail;
+  };
+  if (report.cluster_class != ClusterClass::backup_like ||
+      std::ranges::any_of(report.faults, is_failure) ||
+      std::ranges::any_of(report.class_reasons, is_loss))
+    return;
+  report.cluster_class = ClusterClass::unknown;
+  report.class_reasons.push_back({Msg::reason_failure, Verdict::fail, Msg::reason_no_failure});
 }
 
 }  // namespace ernstfall

@@ -21,6 +21,8 @@ std::vector<TimelineMark> marks_of(const CheckContext& run);
 
 // The class and its reasons, by the published rubric (docs/explanation/rubric.md).
 void classify(RunReport& report, const RunFacts& facts);
+// After the advice, which such an outage still gets: only a failure's outage makes it backup-like.
+void unclassify_strain(RunReport& report);
 // Why the run came out as it did, what to do next, and what it did not measure.
 void explain(RunReport& report, const CheckContext& run, const Environment& settings);
 // How the fault's own outage ended, and where its time went. For a run whose faults were all

@@ -79,6 +79,16 @@ void take_recovery(RunRow& row, const RunReport& report) {
       row.lone_hops[report.faults.front().node].push_back(course.hop.title());
 }
 
+RehearsedStandby rehearsed_standby(const RehearsalResult& rehearsal) {
+  const std::optional<RpoResult>& cut = rehearsal.power_cut;
+  return {rehearsal.verdict,
+          rehearsal.summary,
+          rehearsal.predicted_outage_ms,
+          rehearsal.predicted_by,
+          cut && cut->seen == LossSeen::on_copy ? *cut : RpoResult(),
+          cut ? power_cut_text(*cut) : Text()};
+}
+
 bool only_its_limit_is_open(const RunRow& run) {
   std::vector<Msg> open;
   for (const CheckResult& check : run.checks)
@@ -119,6 +129,7 @@ RunRow row_of(const RunReport& report, const History& history) {
   row.latencies = report.latencies;
   row.answers = answers_during_fault(report, history);
   if (!report.household.empty()) row.second_copy = report.household.back().words();
+  row.standbys = pluck(report.rehearsals, rehearsed_standby);
   // A new row takes the way of a kept one, so that no judge can come to rely on more than is kept.
   return json_as<RunRow>(Json(exact_json_of(row, row_fields)), row_fields);
 }

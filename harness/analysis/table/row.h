@@ -42,6 +42,16 @@ struct StepCost {
   Text harm;
 };
 
+// What a rehearsal showed of one standby; see RehearsalResult.
+struct RehearsedStandby {
+  Verdict verdict = Verdict::unknown;
+  Text summary;
+  std::optional<double> predicted_ms;
+  Text predicted_by;
+  RpoResult cut;   // of a power cut on a copy; nothing is acknowledged if it showed nothing
+  Text cut_words;  // empty: none was tried
+};
+
 struct RunRow : RunSummary {
   std::shared_ptr<const MadeWith> made_with = std::make_shared<MadeWith>();
   bool has_page = true;  // report.html
@@ -81,6 +91,7 @@ struct RunRow : RunSummary {
   std::vector<ProbeLatency> latencies;
   AnswersDuringFault answers;
   Text second_copy;  // of the largest kind of file that its household load uploaded
+  std::vector<RehearsedStandby> standbys;
 
   const CheckResult* check(const CheckType& type) const;  // nullptr: the run has none
   // For a soak, which has no time until redundancy.

@@ -67,6 +67,15 @@ struct RowParts {
     fields("seconds", rpo.seconds);
     fields("rate_hz", rpo.rate_hz);
     fields("is_lower_bound", rpo.is_lower_bound);
+    fields("takes_uploads", rpo.takes_uploads);
+  }
+  void operator()(JsonFields& fields, RehearsedStandby& standby) const {
+    fields("verdict", standby.verdict);
+    fields("summary", standby.summary);
+    fields("predicted_ms", standby.predicted_ms);
+    fields("predicted_by", standby.predicted_by);
+    fields("cut", standby.cut, *this);
+    fields("cut_words", standby.cut_words);
   }
   void operator()(JsonFields& fields, ProbeLatency& probe) const {
     fields("probe", probe.probe);
@@ -125,6 +134,7 @@ void row_fields(JsonFields& fields, RunRow& row) {
   fields("latencies", row.latencies, RowParts());
   fields("answers", row.answers, RowParts());
   fields("second_copy", row.second_copy);
+  fields("standbys", row.standbys, RowParts());
 }
 
 }  // namespace ernstfall

@@ -116,18 +116,6 @@ Text baseline_note(const History& history) {
   return note;
 }
 
-Text power_cut_text(const RpoResult& cut) {
-  if (cut.seen == LossSeen::nowhere) return {Msg::cut_unknown, {inner(cut.unseen_because)}};
-  const Text lost(Msg::cut_would_lose,
-                  {CountValue{cut.lost + cut.stuck}, CountValue{cut.acknowledged}});
-  Text notes;
-  if (cut.lost > 0 && cut.seconds > 0)
-    notes = {cut.is_lower_bound ? Msg::loss_window_limited : Msg::loss_window,
-             {DurationValue{*cut.seconds * 1000}}};
-  if (cut.unaudited > 0) notes = clauses(notes, {Msg::card_unread, {CountValue{cut.unaudited}}});
-  return with_note(lost, clauses(notes, cut.takes_uploads ? Text() : Msg::rpo_no_uploads));
-}
-
 RehearsalResult judge_one(const History& history, const RunFacts& facts, const FaultFacts& fault) {
   const json steps = rehearsal_steps(history, fault);
   RehearsalResult result;
@@ -226,6 +214,22 @@ RehearsalResult::Step rehearsal_step(std::string_view name, const nlohmann::json
   step.what = message_at(fields, "what");
   step.at = json_integer_at(fields, {"at_ns"}).value_or(0);
   return step;
+}
+
+Text cut_details(const RpoResult& cut) {
+  Text notes;
+  if (cut.lost > 0 && cut.seconds > 0)
+    notes = {cut.is_lower_bound ? Msg::loss_window_limited : Msg::loss_window,
+             {DurationValue{*cut.seconds * 1000}}};
+  if (cut.unaudited > 0) notes = clauses(notes, {Msg::card_unread, {CountValue{cut.unaudited}}});
+  return clauses(notes, cut.takes_uploads ? Text() : Msg::rpo_no_uploads);
+}
+
+Text power_cut_text(const RpoResult& cut) {
+  if (cut.seen == LossSeen::nowhere) return {Msg::cut_unknown, {inner(cut.unseen_because)}};
+  return with_note(
+      {Msg::cut_would_lose, {CountValue{cut.lost + cut.stuck}, CountValue{cut.acknowledged}}},
+      cut_details(cut));
 }
 
 std::int64_t DiskCoverage::differing_bytes() const {

@@ -51,6 +51,10 @@ struct RehearsalResult {
   Text predicted_by;                          // what that includes, or why there is none
 };
 
+// What a power cut on a copy has lost, or why that is unknown.
+Text power_cut_text(const RpoResult& cut);
+Text cut_details(const RpoResult& cut);  // what that has beside the count
+
 // What was recorded, by step; what the rehearsal cost is under "".
 nlohmann::json rehearsal_steps(const History& history, const FaultFacts& fault);
 RehearsalResult::Step rehearsal_step(std::string_view name, const nlohmann::json& fields);

@@ -1,4 +1,4 @@
-// assess: makes the missing runs if there is a cluster, and judges all of them.
+// assess: surveys the cluster and makes the missing runs if there is one, and judges all runs.
 #include "harness/analysis/assess/assessment.h"
 #include "harness/analysis/compare/sides.h"
 #include "harness/analysis/table/folders.h"
@@ -20,12 +20,27 @@ Result<ExitCode> make_runs(AssessRequest& request, AssessSettings& settings) {
     return fail(Errc::usage, "expected run folders, or a cluster to make the runs on");
   if (request.folder.empty()) request.folder = kAssessmentFolder;
   ERNSTFALL_TRY(const SuiteRuns made, run_assess_suite(request));
-  if (made.elsewhere.empty() || is_folder_of_runs(request.folder))
-    request.paths.push_back(request.folder);
+  if (is_folder_of_runs(request.folder)) request.paths.push_back(request.folder);
   for (const fs::path& run : made.elsewhere) request.paths.push_back(run.string());
   settings.year = made.year;
   settings.journals = made.journals;
+  settings.survey = made.survey;
   return made.code;
+}
+
+Result<Rows> rows_to_assess(const AssessRequest& request, const Survey* survey) {
+  Rows runs;
+  if (!request.paths.empty()) {
+    ERNSTFALL_TRY(runs, read_rows({request.paths.begin(), request.paths.end()}, catalogue()));
+  }
+  if (survey == nullptr || !survey->rehearsal) return runs;
+  // It is among them if --runs and --output name one folder.
+  std::erase_if(runs, [survey](const Row& run) {
+    std::error_code ec;
+    return fs::equivalent(run->folder, survey->rehearsal->folder, ec);
+  });
+  runs.push_back(survey->rehearsal);
+  return runs;
 }
 
 }  // namespace
@@ -38,21 +53,24 @@ Result<ExitCode> assess_cluster(AssessRequest request) {
   if (has_cluster) {
     ERNSTFALL_TRY(made, make_runs(request, settings));
     if (request.dry_run) return made;
+  } else if (!request.wanted.empty()) {
+    return fail(Errc::usage, "--scenario names faults to inject: expected --cluster or --lab");
   } else if (request.dry_run) {
     return fail(Errc::usage,
                 "--dry-run lists the runs to make on a cluster: expected --cluster or --lab");
   }
-  if (request.paths.empty())
+  if (request.paths.empty() && !has_cluster)
     return fail(Errc::usage,
                 "expected run folders, folders of runs, or a cluster to make the runs on");
-  const std::vector<fs::path> paths(request.paths.begin(), request.paths.end());
-  ERNSTFALL_TRY(const auto runs, read_rows(paths, catalogue()));
+  ERNSTFALL_TRY(const Rows runs, rows_to_assess(request, settings.survey.get()));
   ERNSTFALL_CHECK(check_sides_differ({runs}, {}));
   ERNSTFALL_TRY(const Assessment assessment, assess_runs(runs, settings));
-  if (!request.folder.empty())
-    ERNSTFALL_CHECK(
-        write_report(request.folder, "assessment", assessment, request.output.language));
   request.output.print(assessment);
+  if (!request.folder.empty()) {
+    ERNSTFALL_TRY(const fs::path page,
+                  write_report(request.folder, "assessment", assessment, request.output.language));
+    request.output.print_path(page);
+  }
   return made == ExitCode::dirty ? made : exit_code_for(assessment);
 }
 

@@ -8,6 +8,8 @@
 #include "harness/analysis/table/impact_estimate.h"
 #include "harness/analysis/table/read_rows.h"
 #include "harness/analysis/table/select.h"
+#include "harness/commands/allowed_tests.h"
+#include "harness/commands/assess/survey.h"
 #include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/launch/signals.h"
@@ -16,6 +18,7 @@
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/run/awake.h"
 #include "harness/commands/run/run_missing.h"
+#include "harness/execution/run/run_folder.h"
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/lists.h"
 
@@ -72,17 +75,26 @@ std::string needs_in_words(const AssessPlan& plan, const std::vector<std::size_t
   return words;
 }
 
-void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario*>& to_run,
-                 const Cluster& cluster, const std::vector<RunSummary>& past) {
+using Planned = std::vector<const PlannedScenario*>;
+
+Estimate cost_of(const Planned& runs, const Cluster& cluster, const std::vector<RunSummary>& past) {
   Estimate total;
+  for (const PlannedScenario* planned : runs)
+    total += estimate_impact(*planned->scenario, cluster, past).estimate;
+  return total;
+}
+
+// `open` has the scenarios without a run, and `to_run` those of them that are allowed.
+void print_suite(const AssessPlan& plan, const Planned& open, const Planned& to_run,
+                 const Cluster& cluster, const std::vector<RunSummary>& past) {
   Argv losing;
   for (const PlannedScenario& planned : plan.scenarios) {
-    const bool open = contains(to_run, &planned);
+    const bool runs = contains(to_run, &planned);
     const Price price = estimate_impact(*planned.scenario, cluster, past);
-    if (open) total += price.estimate;
-    if (open && price.loses_unflushed_writes) losing.push_back(planned.scenario->name);
+    if (runs && price.loses_unflushed_writes) losing.push_back(planned.scenario->name);
+    const char* const why_not = contains(open, &planned) ? "not asked for" : "counts already";
     fmt::print("{:<34} {:<22} {}\n", planned.scenario->name,
-               open ? price.estimate.brief_time() : "counts already",
+               runs ? price.estimate.brief_time() : why_not,
                planned.event ? Text(everyday_entry(*planned.event).title).english()
                              : needs_in_words(plan, planned.needs));
   }
@@ -92,16 +104,69 @@ void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario
     fmt::print("{:<34} {:<22} {}\n", "-", "no scenario",
                Text(everyday_entry(kind).title).english());
   fmt::print("{} of {} to run{}\n", to_run.size(), plan.scenarios.size(),
-             to_run.empty() ? "" : ", which " + total.words());
+             to_run.empty() ? ": no fault is injected"
+                            : ", which " + cost_of(to_run, cluster, past).words());
   if (!losing.empty()) fmt::print("users' unflushed writes are lost in {}\n", join(losing, ", "));
-  if (!to_run.empty()) fmt::print("{}", estimate_caveats(cluster, past));
+  if (open.size() > to_run.size())
+    fmt::print("--scenario {} would run {}, which {}\n", kAllFaults, open.size(),
+               cost_of(open, cluster, past).words());
+  if (!open.empty()) fmt::print("{}", estimate_caveats(cluster, past));
+  if (!plan.missing.empty() && cluster.service && cluster.service->units.empty())
+    fmt::print("the cluster file has no service.units: scenarios that stop it are left out\n");
+}
+
+Status print_survey(const AssessSuite& suite, const Cluster& cluster,
+                    const std::vector<RunSummary>& past) {
+  ERNSTFALL_TRY(const auto rehearsal, allowed_rehearsal(cluster, suite.cluster.file, suite.wanted));
+  if (rehearsal)
+    fmt::print("{:<34} {:<22} {}\n", rehearsal->name,
+               estimate_impact(*rehearsal, cluster, past).estimate.brief_time(),
+               "a takeover and a power cut on a copy; nobody is cut off");
+  return {};
+}
+
+// The scenarios that an assessment chooses among, and the names of those that it may run.
+struct AssessChoice {
+  std::vector<Scenario> scenarios;
+  Argv allowed = {};
+};
+
+Result<AssessChoice> assess_choice(const AssessSuite& suite, const Cluster& cluster) {
+  ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, suite.scenarios));
+  ERNSTFALL_TRY(std::vector<Scenario> scenarios, load_scenarios(cluster, found.files));
+  AssessChoice choice{std::move(scenarios)};
+  Argv named = suite.wanted;
+  if (std::erase(named, kAllFaults) > 0) choice.allowed = pluck(choice.scenarios, &Scenario::name);
+  if (!suite.wanted.empty() ||
+      cluster.nights.value_or(NightsConfig()).faults == NightsConfig::Faults::never)
+    note_hidden_scenarios(found);
+  if (named.empty() && !suite.wanted.empty()) return choice;
+  ERNSTFALL_TRY(std::vector<Scenario> faults, allowed_faults(cluster, suite.scenarios, named));
+  for (Scenario& fault : faults) {
+    choice.allowed.push_back(fault.name);
+    if (named.empty()) continue;
+    // A named one is planned even where another would have been chosen for its fault.
+    fault.tags.emplace_back(kAssessTag);
+    ERNSTFALL_TRY(const AssessPlan alone, plan_assessment({fault}, cluster));
+    if (alone.scenarios.empty())
+      return fail(Errc::usage, "--scenario {}: no class rests on that fault; --dry-run lists those",
+                  fault.name);
+    std::erase_if(choice.scenarios, [&](const Scenario& one) { return one.name == fault.name; });
+    choice.scenarios.push_back(std::move(fault));
+  }
+  return choice;
+}
+
+// As at night, faults that nobody has named wait until the standby could take over.
+bool holds_faults_back(const Survey& survey, const AssessSuite& suite) {
+  const Row& run = survey.rehearsal;
+  return suite.wanted.empty() && run && run->rehearsal && run->rehearsal->could_take_over == false;
 }
 
 // False: a run left the cluster dirty. Errors: also if there is nothing to assess, because all were
 // refused and none has run before, as outside the cluster's hours.
-Result<bool> run_planned(const RunRequest& request, const Cluster& cluster,
-                         const std::vector<const PlannedScenario*>& to_run, bool has_others,
-                         const std::stop_token& stop) {
+Result<bool> run_planned(const RunRequest& request, const Cluster& cluster, const Planned& to_run,
+                         bool has_others, const std::stop_token& stop) {
   if (!to_run.empty() && stop.stop_requested())
     return fail(Errc::cancelled, "stopped; the same command resumes");
   std::size_t begun = 0;
@@ -125,34 +190,50 @@ Result<bool> run_planned(const RunRequest& request, const Cluster& cluster,
 
 Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(suite.cluster), suite));
-  ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, suite.scenarios));
-  note_hidden_scenarios(found);
-  ERNSTFALL_TRY(const std::vector<Scenario> scenarios, load_scenarios(cluster, found.files));
+  ERNSTFALL_TRY(const AssessChoice choice, assess_choice(suite, cluster));
   const auto none = [&] {
-    return tl::unexpected(none_fits(cluster, scenarios, suite.scenarios,
+    return tl::unexpected(none_fits(cluster, choice.scenarios, suite.scenarios,
                                     "makes a fault that an assessment asks for"));
   };
-  if (scenarios.empty()) return none();
-  ERNSTFALL_TRY(const AssessPlan plan, plan_assessment(scenarios, cluster));
-  if (plan.scenarios.empty()) return none();
+  const bool wants_all = contains(suite.wanted, kAllFaults);
+  if (wants_all && choice.scenarios.empty()) return none();
+  ERNSTFALL_TRY(const AssessPlan plan, plan_assessment(choice.scenarios, cluster));
+  if (wants_all && plan.scenarios.empty()) return none();
   if (!suite.dry_run) ERNSTFALL_CHECK(check_consent(cluster, suite.consent));
   ERNSTFALL_TRY(RunTable table, recall(suite.runs, cluster.name, suite.folder, suite.dry_run));
   const std::vector<RunSummary> past = assessable(table.runs);
   const std::stop_token stop = suite.dry_run ? std::stop_token() : stop_on_signals();
   const auto awake = suite.dry_run ? nullptr : stay_awake();
   const Versions today = versions_today(suite, cluster, past, stop);
-  std::vector<const PlannedScenario*> to_run;
+  Planned open;
   for (const PlannedScenario& planned : plan.scenarios)
-    if (proofs_of(*planned.scenario, past, today).empty()) to_run.push_back(&planned);
+    if (proofs_of(*planned.scenario, past, today).empty()) open.push_back(&planned);
+  Planned to_run = where(open, [&choice](const PlannedScenario* planned) {
+    return contains(choice.allowed, planned->scenario->name);
+  });
   SuiteRuns made{ExitCode::pass,
                  runs_elsewhere(suite, plan, past, today),
                  cluster.year.value_or(YearConfig()),
                  {}};
   if (suite.dry_run) {
-    print_suite(plan, to_run, cluster, table.runs);
-    if (!plan.missing.empty() && cluster.service && cluster.service->units.empty())
-      fmt::print("the cluster file has no service.units: scenarios that stop it are left out\n");
+    ERNSTFALL_CHECK(print_survey(suite, cluster, table.runs));
+    print_suite(plan, open, to_run, cluster, table.runs);
     return made;
+  }
+  for (const std::string& folder : {suite.folder, suite.runs})
+    ERNSTFALL_CHECK(check_healed(folder, cluster.name));
+  if (!to_run.empty())
+    fmt::print(stderr, "after the rehearsal, {} with faults; that {}\n", to_run.size(),
+               cost_of(to_run, cluster, table.runs).words());
+  ERNSTFALL_TRY(Survey survey, survey_cluster(cluster, suite, suite.wanted, stop));
+  made.survey = std::make_shared<const Survey>(std::move(survey));
+  if (const Row& run = made.survey->rehearsal; run && run->verdict == RunVerdict::dirty) {
+    made.code = ExitCode::dirty;
+    return made;
+  }
+  if (!to_run.empty() && holds_faults_back(*made.survey, suite)) {
+    fmt::print(stderr, "!  no fault is injected, because the standby could not take over\n");
+    to_run.clear();
   }
   if (const auto nodes = NodeSet::open(cluster, *suite.world))
     made.journals = ask_journals(**nodes, table.runs, stop);
@@ -160,7 +241,8 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   request.runs = suite.folder;
   request.past = &table;
   ERNSTFALL_TRY(const bool is_clean,
-                run_planned(request, cluster, to_run, to_run.size() < plan.scenarios.size(), stop));
+                run_planned(request, cluster, to_run,
+                            !wants_all || to_run.size() < plan.scenarios.size(), stop));
   if (!is_clean) made.code = ExitCode::dirty;
   // Adds the new runs to the memory, so that the next night finds them.
   ERNSTFALL_CHECK(recall(suite.runs, cluster.name, suite.folder));

@@ -33,20 +33,23 @@ void add_run(const Commands& commands) {
 void add_assess(const Commands& commands) {
   const auto [command, options] = commands.add<AssessRequest>(
       assess_cluster,
-      {"assess", "classify a cluster from its runs, rule by rule", "runs --target 60s",
-       "0 ha, data-ha or backup-like, 1 unsafe, 2 unknown", Dirt::possible});
+      {"assess", "show how far a cluster is from HA, by default without an outage",
+       "--cluster home.yaml --yes",
+       "0 ha, data-ha or backup-like, 1 unsafe, 2 unknown or only predicted", Dirt::possible});
   // Not "runs": newer versions of CLI11 confuse that with --runs.
-  command->add_option(
-      "run", options->paths,
-      "run folders, or folders of runs; with --cluster or --lab, the missing runs are made");
+  command->add_option("run", options->paths,
+                      "run folders, or folders of runs, in place of a cluster");
   add_parsed(*command, "--target", options->target, parse_duration,
              "longest acceptable outage (default: each scenario's rto_max)");
   command->add_option(
       "--output", options->folder,
-      "folder for the report files and new runs (default with a cluster: assessment)");
+      "folder for the report and the runs of faults (default with a cluster: assessment)");
   add_output_options(*command, options->output);
-  add_run_options(*command, *options, "list the missing runs and how long they take");
+  add_run_options(*command, *options, "list the missing runs and what they would cost");
   add_scenarios_option(*command, options->scenarios);
+  command->add_option("--scenario", options->wanted,
+                      "faults to inject, by name or file, or `all` that a class needs (default: "
+                      "those that `nights.faults` allows)");
 }
 
 void add_night(const Commands& commands) {

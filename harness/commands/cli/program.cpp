@@ -34,7 +34,7 @@ Examples:
   ernstfall run kill-prod --cluster my-cluster.yaml --dry-run
   ernstfall heal runs/latest
   ernstfall compare runs/before runs/after --tolerance 10%
-  ernstfall assess runs --target 60s)";
+  ernstfall assess --cluster my-cluster.yaml --yes)";
 
 // depmod, mkfs.ext4, nft and others lie where an ordinary user's PATH does not look. Every program
 // and script that is started from here finds them by this.

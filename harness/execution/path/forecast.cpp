@@ -102,6 +102,14 @@ NodeLoss forecast_loss(const UserPath& path, const Cluster& cluster, const std::
   return loss;
 }
 
+std::vector<Text> unplaced_parts(const UserPath& path) {
+  std::vector<Text> parts = path.unrecognised;
+  for (const Hop& hop : path.hops)
+    for (const Text& part : hop.unrecognised)
+      if (part.id == Msg::unknown_storage) add_once(parts, part);
+  return parts;
+}
+
 std::vector<PathFinding> lone_pods(const UserPath& path, const Cluster& cluster) {
   std::vector<PathFinding> found;
   const Hop* entry = path.find(HopKind::entry);

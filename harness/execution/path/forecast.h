@@ -27,6 +27,8 @@ struct NodeLoss {
 };
 
 NodeLoss forecast_loss(const UserPath& path, const Cluster& cluster, const std::string& node);
+// Parts of the path that may depend on any node.
+std::vector<Text> unplaced_parts(const UserPath& path);
 
 struct PathFinding {
   const Hop* hop = nullptr;

@@ -262,10 +262,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   ERNSTFALL_CHECK(check_window_now(cluster));
   ERNSTFALL_CHECK(check_free_space(runs_root));
   ERNSTFALL_CHECK(check_nobody_runs(cluster));
-  if (const std::string run = find_unhealed_run(runs_root, cluster.name); !run.empty())
-    return fail(Errc::unreachable,
-                "an earlier run may have left this cluster broken; first run: ernstfall heal {}",
-                shell_quote_word(run));
+  ERNSTFALL_CHECK(check_healed(runs_root, cluster.name));
   result.state = observe_cluster(nodes, StateDepth::fingerprint, stop);
   if (Status healthy = check_health(result.state, cluster); !healthy) {
     if (healthy.error().code == Errc::unreachable &&

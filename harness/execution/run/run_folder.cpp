@@ -173,6 +173,14 @@ std::string find_unhealed_run(const fs::path& runs_root, const std::string& clus
   return runs.empty() ? std::string() : runs.front().string();
 }
 
+Status check_healed(const fs::path& runs_root, const std::string& cluster) {
+  const std::string run = find_unhealed_run(runs_root, cluster);
+  if (run.empty()) return {};
+  return fail(Errc::unreachable,
+              "an earlier run may have left this cluster broken; first run: ernstfall heal {}",
+              shell_quote_word(run));
+}
+
 std::filesystem::path run_to_heal(const std::filesystem::path& folder, const Cluster& cluster) {
   if (!is_suite_folder(folder)) return folder;
   const std::string owed = find_unhealed_run(folder, cluster.name);

@@ -52,6 +52,8 @@ std::vector<std::filesystem::path> runs_to_look_after(const std::filesystem::pat
                                                       const std::string& cluster);
 // The first unhealed run; empty when there is none.
 std::string find_unhealed_run(const std::filesystem::path& runs_root, const std::string& cluster);
+// Errc::unreachable, with the command that heals it, if there is one.
+Status check_healed(const std::filesystem::path& runs_root, const std::string& cluster);
 
 // For a suite, the run with a pending undo, else its last run.
 std::filesystem::path run_to_heal(const std::filesystem::path& folder, const Cluster& cluster);

@@ -1,10 +1,10 @@
 // assess_rules: the rules of the rubric, and the faults that it asks for.
 MESSAGE(class_ha_meaning, "it recovers from any single fault by itself within the target, keeps every acknowledged write and restores its redundancy",
         "er übersteht jede einzelne Störung automatisch, innerhalb der Zielzeit, mit allen bestätigten Schreibvorgängen und wiederhergestellter Redundanz")
-MESSAGE(class_data_ha_meaning, "no acknowledged write is lost, but a person has to act before users are served again",
-        "kein bestätigter Schreibvorgang geht verloren, aber es muss jemand eingreifen, bevor Benutzer wieder bedient werden")
-MESSAGE(class_backup_like_meaning, "the second copy is an up-to-date backup: it does not keep the service running",
-        "die zweite Kopie ist ein stets aktuelles Backup: sie hält den Dienst nicht am Laufen")
+MESSAGE(class_data_ha_meaning, "it keeps every acknowledged write and can serve its users again during any single fault, but needs a person, takes too long or misses another rule of HA",
+        "er behält jeden bestätigten Schreibvorgang und kann Benutzer während jeder einzelnen Störung wieder bedienen, braucht aber einen Eingriff, ist zu langsam oder verfehlt eine andere Regel für HA")
+MESSAGE(class_backup_like_meaning, "it has a second copy, but one failure can keep users out for as long as it lasts, or lose acknowledged writes",
+        "er hat eine zweite Kopie, aber ein Ausfall kann Benutzer aussperren, solange er dauert, oder bestätigte Schreibvorgänge kosten")
 MESSAGE(class_unsafe_meaning, "the copies can no longer be trusted",
         "den Kopien ist nicht mehr zu trauen")
 MESSAGE(class_unknown_meaning, "there is not enough evidence for a class",

@@ -13,6 +13,7 @@
 #include "harness/foundation/lang/assess_evidence.inc"
 #include "harness/foundation/lang/assess_options.inc"
 #include "harness/foundation/lang/assess_report.inc"
+#include "harness/foundation/lang/assess_glance.inc"
 #include "harness/foundation/lang/year.inc"
 #include "harness/foundation/lang/overview.inc"
 #include "harness/foundation/lang/lint_host.inc"

@@ -188,7 +188,8 @@ TEST(NightMessage, BeginsWithTheUsersAndEndsWithWhatToDoAndTheReport) {
   EXPECT_THAT(night_text(down, Language::english),
               EndsWith("To do: Start the service on prod. For the commands, run ernstfall check\n"
                        "Report: /runs/night/night.html\n"));
-  EXPECT_THAT(render(down), AllOf(HasSubstr("OUTAGE"), HasSubstr("To do: "), Not(HasSubstr("NOT TESTED"))));
+  EXPECT_THAT(render(down),
+              AllOf(HasSubstr("OUTAGE"), HasSubstr("To do: "), Not(HasSubstr("NOT TESTED"))));
   EXPECT_EQ(title(night({run("a", 6)}, {}, Users::unknown)),
             "home: unknown whether users are served; no test failed");
 }

@@ -1,0 +1,129 @@
+// assessment_glance: the class, the cluster as a picture, each node's loss, and the first changes.
+#include "reports/pages/assessment_glance.h"
+
+#include "harness/analysis/assess/everyday.h"
+#include "harness/analysis/check/lint.h"
+#include "harness/foundation/core/lists.h"
+#include "reports/pages/run_words.h"
+#include "reports/pages/user_path.h"
+
+namespace ernstfall {
+namespace glance {
+namespace {
+
+Tone tone_of_class(ClusterClass value) {
+  if (value == ClusterClass::unknown) return Tone::unclear;
+  if (value == ClusterClass::unsafe) return Tone::bad;
+  return value == ClusterClass::backup_like ? Tone::between : Tone::good;
+}
+
+// A link or a process can be one too, but has no column in the picture.
+Argv single_nodes(const Assessment& assessment) {
+  constexpr std::array kOfParts{NeedKind::link, NeedKind::disk, NeedKind::process_dies,
+                                NeedKind::process_hangs};
+  Argv nodes;
+  for (const SinglePoint& point : assessment.single_points)
+    if (const FaultNeed& need = assessment.needs[point.need].need; !contains(kOfParts, need.kind))
+      add_once(nodes, need.node);
+  return nodes;
+}
+
+template <typename Cost>
+Cell cost_cell(const Cost& cost) {
+  Cell cell = with_notes(cost.words, {cost.note});
+  cell.mark = words_for(cost.basis);
+  if (!cost.words.empty()) cell.mark += ":";
+  return cell;
+}
+
+Table nodes_table(const Assessment& assessment, const Argv& single) {
+  Table table{{}, {{Msg::glance_node}, {Msg::glance_cut_off}, {Msg::glance_data}}};
+  table.is_main = true;
+  for (const NodeCost& cost : assessment.nodes)
+    table.rows.push_back(
+        {with_notes(cost.node, {contains(single, cost.node) ? Msg::glance_single_point : Text()}),
+         cost_cell(cost.time), cost_cell(cost.data)});
+  return table;
+}
+
+Items changes_list(const Assessment& assessment) {
+  Items list{Msg::glance_changes, {}, true};
+  for (const BestChange& change : assessment.changes)
+    list.items.push_back(with_notes(
+        change.what, {change.gain.empty() ? Text() : labelled(Msg::glance_gain, change.gain)}));
+  return list;
+}
+
+Cell check_line(const LintReport& check) {
+  using State = LintOutcome::State;
+  Cell line(
+      Text(Msg::glance_findings, {CountValue{check.count(State::found, LintSeverity::error)},
+                                  CountValue{check.count(State::found, LintSeverity::warning)},
+                                  CountValue{check.count(State::unknown)}}));
+  for (const LintOutcome& one : check.outcomes)
+    if (one.state == State::found && one.severity == LintSeverity::error)
+      line.notes.push_back(labelled(one.rule->id, one.rule->title));
+  return line;
+}
+
+}  // namespace
+}  // namespace glance
+
+Finding class_finding(const Assessment& assessment) {
+  const ClusterClass value = assessment.cluster_class;
+  // The headline names a good class only once runs have shown it.
+  if (value == ClusterClass::unknown && !assessment.is_in_docker) {
+    if (assessment.at_most == ClusterClass::backup_like)
+      return {Tone::between,
+              {Msg::glance_at_best, {class_word(assessment.at_most)}},
+              class_meaning(assessment.at_most)};
+    if (assessment.at_most == ClusterClass::data_ha)
+      return {Tone::unclear, Msg::glance_not_ha, Msg::glance_not_ha_meaning};
+  }
+  const bool needs_nobody =
+      value == ClusterClass::data_ha && assessment.has(AssessRule::unattended, Verdict::pass);
+  return {glance::tone_of_class(value), class_word(value),
+          needs_nobody ? Text(Msg::run_class_data_ha_unattended) : class_meaning(value)};
+}
+
+Section glance_section(const Assessment& assessment, const View& view) {
+  const Argv single = glance::single_nodes(assessment);
+  Section section{{}, {Paragraph{sentences(assessment.why), Weight::lead}}};
+  if (!assessment.path.hops.empty())
+    section.parts.emplace_back(path_picture(
+        assessment.path, pluck(assessment.nodes, &NodeCost::node), single, view.language));
+  Table nodes = glance::nodes_table(assessment, single);
+  if (view.brief()) nodes.title = Msg::loss_title;
+  section.parts.emplace_back(std::move(nodes));
+  section.parts.emplace_back(glance::changes_list(assessment));
+  return section;
+}
+
+Section sources_section(const Assessment& assessment, const View& view) {
+  Items list;
+  const auto& survey = assessment.settings.survey;
+  if (survey) list.items.push_back(glance::check_line(*survey->check));
+  if (survey && !survey->why_no_rehearsal.empty())
+    list.items.emplace_back(labelled(Msg::cost_no_rehearsal, survey->why_no_rehearsal));
+  if (const Row& run = assessment.rehearsal)
+    for (const RehearsedStandby& standby : run->standbys) {
+      Cell& line = list.items.emplace_back(labelled(Msg::glance_rehearsal, standby.summary));
+      line.links = {run_link(run->folder, run->has_page, run->scenario, view)};
+      if (standby.predicted_ms)
+        line.notes = {labelled(Msg::reh_predicted, with_note(DurationValue{*standby.predicted_ms},
+                                                             standby.predicted_by))};
+    }
+  return {Msg::glance_sources, {std::move(list)}};
+}
+
+Section untested_section(const Assessment& assessment) {
+  std::vector<Text> titles;
+  for (const NeedResult& result : assessment.needs) titles.push_back(result.need.title());
+  for (const EverydayResult& result : assessment.everyday)
+    titles.emplace_back(everyday_entry(result.kind).title);
+  return {Msg::glance_untested,
+          {Paragraph{{Msg::why_not_tested, {std::move(titles)}}},
+           Paragraph{Msg::glance_how_to_measure}}};
+}
+
+}  // namespace ernstfall
