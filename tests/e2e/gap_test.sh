@@ -2,6 +2,7 @@
 # gap_test: assesses owner-k3s before and after the steps of a plan, beside a loop of curl.
 # usage: gap_test PROGRAM [--lab NAME --output FOLDER] [CASE...]
 #   "assess LABEL [SCENARIO...]"   resumes in FOLDER/LABEL; by default with every shipped scenario
+#   "predict LABEL"                assesses without a fault, in FOLDER/LABEL-predicted
 #   take_steps
 #   "four_faults LABEL"            times the unchanged scenarios, without curl
 # docs/reference/labs.md names the variables that select the real programs.
@@ -56,7 +57,7 @@ assess() { # LABEL [SCENARIO...]
   leave_search_out || return
   start_curl
   ! lacks_processors || favour_the_server_while "$work/client-runs" &
-  ernstfall assess --cluster "$cluster" --scenarios "$work/$1" --output "$folder" \
+  ernstfall assess --cluster "$cluster" --scenario all --scenarios "$work/$1" --output "$folder" \
     --runs "$folder-memory" --yes --i-know-what-i-do "$lab" >>"$folder.log" 2>&1
   rm "$work/client-runs"
   wait
@@ -64,6 +65,16 @@ assess() { # LABEL [SCENARIO...]
     check "curl agrees with $(jq -r .run_id "$result")" agrees_with_curl "$result"
   done
   check "the class is known" json_has "$folder/assessment.json" '.class != "unknown"' .why
+  [ ! -e "$folder-predicted/assessment.json" ] ||
+    check "the prediction has not ruled that class out" json_has "$folder-predicted/assessment.json" \
+      "[\"unsafe\", \"backup-like\", \"data-ha\", \"ha\"] as \$all | .at_most as \$most |
+       (\$all | index(\$most)) >= (\$all | index($(jq .class "$folder/assessment.json")))" .why
+}
+
+predict() { # LABEL
+  local folder=$output/$1-predicted
+  ernstfall assess --cluster "$cluster" --scenario rehearsal --output "$folder" --runs "$folder" --yes >>"$folder.log" 2>&1
+  check "a prediction confirms no class" json_has "$folder/assessment.json" '.class == "unknown" and .rehearsal != null' .why
 }
 
 take_steps() {
@@ -72,6 +83,6 @@ take_steps() {
 }
 
 [ -e "$cluster" ] || init_as_owner || exit 1
-[ $# -gt 0 ] || set -- "assess before" take_steps "assess after"
+[ $# -gt 0 ] || set -- "predict before" "assess before" take_steps "predict after" "assess after"
 for case in "$@"; do $case || break; done
 finish

@@ -82,6 +82,7 @@ lab_test(advice 500 advice --topology homelab "seeds 1 4" COVERS ${advice_code})
 lab_test(advice_quorum 500 advice --topology quorum "seeds 1 4" COVERS ${advice_code})
 lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
 lab_test(assess_unfenced 530 assess unfenced COVERS ${assess_code})
+lab_test(assess_quick 330 assess quick COVERS ${assess_code})
 lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
 
 set(tier all)

@@ -51,6 +51,23 @@ TEST(Assemble, APodThatStartsAfterTheHoldHasStillRecoveredByItself) {
   EXPECT_EQ(recovered_by("unit.kill"), RecoveredBy::undo) << "its undo starts the unit";
 }
 
+TEST(Assemble, AnOutageWithoutAFailureSetsNoClassButALossDoes) {
+  const auto report_of = [](const std::string& fault, std::uint64_t lost) {
+    mocks::SyntheticRun run = mocks::kill_prod({.lost_writes = lost});
+    rename_fault(run, fault);
+    return assembled(run);
+  };
+  for (const char* fault : {"net.delay", "disk.fill"}) {
+    const RunReport report = report_of(fault, 0);
+    EXPECT_EQ(report.cluster_class, ClusterClass::unknown) << fault;
+    EXPECT_EQ(report.verdict, RunVerdict::violated);
+    EXPECT_FALSE(report.next_steps.empty());
+    EXPECT_THAT(render(report, {Format::markdown}), Not(HasSubstr("did not protect")));
+    EXPECT_EQ(report_of(fault, 3).cluster_class, ClusterClass::backup_like);
+  }
+  EXPECT_EQ(report_of("net.partition", 0).cluster_class, ClusterClass::backup_like);
+}
+
 TEST(Assemble, UnattendedKillProdIsBackupLikeAndSaysWhy) {
   const RunReport report = assembled(mocks::kill_prod());
   EXPECT_EQ(report.verdict, RunVerdict::violated);

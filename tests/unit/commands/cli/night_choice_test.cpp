@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "tests/unit/commands/cli/program_testing.h"
 
@@ -151,6 +152,35 @@ TEST_F(NightsKey, AFolderOfOwnFaultsStandsAloneAndSaysSo) {
   for (const Argv& command : {Argv{"night"}, Argv{"assess"}})
     EXPECT_THAT(dry_run("faults: nightly", command).err,
                 HasSubstr("only the scenarios in " + folder));
+}
+
+TEST_F(NightsKey, AssessInjectsOnlyWhatIsNamedOrAllowed) {
+  const auto injected = [this](const std::string& nights, const Argv& named = {}) {
+    Argv command{"assess"};
+    for (const std::string& name : named) command.insert(command.end(), {"--scenario", name});
+    const ProcessResult plan = dry_run(nights, command);
+    EXPECT_EQ(plan.exit_code, 0) << plan.err;
+    Argv names;
+    for (const std::string& line : split(plan.out, '\n'))
+      if (const Argv words = words_of(line); line.size() > 35 && line.substr(33, 2) == "  " &&
+                                             !contains(Argv{"not", "no"}, words.at(1)))
+        names.push_back(words[0]);
+    return names;
+  };
+  EXPECT_THAT(injected(""), ElementsAre("rehearsal"));
+  EXPECT_THAT(injected("rehearse: false"), IsEmpty());
+  EXPECT_THAT(injected("faults: nightly", {"rehearsal"}), ElementsAre("rehearsal"));
+  EXPECT_THAT(injected("", {"freeze-prod"}), ElementsAre("rehearsal", "freeze-prod"));
+  EXPECT_THAT(injected("faults: weekly"),
+              AllOf(Contains("kill-prod"), Not(Contains("freeze-prod"))));
+  EXPECT_THAT(injected("faults: weekly, scenarios: [-power]"), Not(Contains("kill-prod")));
+  EXPECT_THAT(injected("", {"all"}), AllOf(Contains("kill-prod"), Contains("freeze-prod")));
+  EXPECT_THAT(dry_run("", {"assess"}).out,
+              AllOf(HasSubstr("no fault is injected"), HasSubstr("--scenario all would run"),
+                    HasSubstr("users cut off")));
+  EXPECT_THAT(refusal("", {"assess", "--scenario", "kill-prd"}), HasSubstr("did you mean"));
+  EXPECT_THAT(refusal("", {"assess", "--scenario", "delay-home-link"}),
+              HasSubstr("no class rests on"));
 }
 
 }  // namespace

@@ -130,8 +130,8 @@ drbd: {resource: r0, nodes: [prod, mirror]}
 service: {url: "https://cloud.test/", user: tester, password: {env: HOME})";
   const auto plan = [&](const std::string& rest) {
     const fs::path file = write("homelab.yaml", homelab + rest);
-    return run(
-        {"assess", "--cluster", file.string(), "--scenarios", kScenarios.string(), "--dry-run"});
+    return run({"assess", "--cluster", file.string(), "--scenarios", kScenarios.string(),
+                "--scenario", "all", "--dry-run"});
   };
   const ProcessResult result = plan(", units: [apache2.service]}");
   EXPECT_EQ(result.exit_code, 0) << result.err;

@@ -23,7 +23,8 @@ using ::testing::SizeIs;
 TEST_F(Program, AssessNeedsRunsOrAClusterAndALanguageThatThereIs) {
   for (const Argv& arguments :
        {Argv{"assess"}, Argv{"assess", "/nonexistent"}, Argv{"assess", ".", "--lang", "fr"},
-        Argv{"assess", ".", "--target", "60"}, Argv{"assess", ".", "--dry-run"}})
+        Argv{"assess", ".", "--target", "60"}, Argv{"assess", ".", "--dry-run"},
+        Argv{"assess", ".", "--scenario", "all"}})
     EXPECT_EQ(run(arguments).exit_code, 64) << shell_quote(arguments);
 }
 

@@ -1,0 +1,238 @@
+// prediction_test: what `check` and a rehearsal rule out, and how faults replace their predictions.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "reports/render.h"
+#include "tests/mocks/golden.h"
+#include "tests/mocks/synthetic_assessment.h"
+#include "tests/unit/analysis/assess/assessment_testing.h"
+#include "tests/unit/analysis/check/lint_worlds.h"
+
+namespace ernstfall::prediction_test {
+namespace {
+
+using assessment_testing::state_of;
+using testing::AllOf;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+using Until = TimeCost::Until;
+
+// Users enter at load, nothing promotes mirror, and a good rehearsal has lost nothing.
+class Predicted : public testing::Test {
+ public:
+  Predicted() {
+    cluster().nodes[0].roles = {"drbd-primary", "service"};
+    cluster().nodes[1].roles = {"drbd-secondary"};
+    cluster().nodes[2].roles = {"ingress"};
+    cluster().service.emplace().url = "https://cloud.example/";
+    cluster().service->units = {"cloud.service"};
+    standby.verdict = Verdict::pass;
+    standby.summary = "mirror could have taken over";
+    standby.predicted_outage_ms = 12'000;
+    cut().seen = LossSeen::on_copy;
+    cut().acknowledged = 40;
+  }
+
+  Cluster& cluster() { return world.cluster(); }
+  RpoResult& cut() { return standby.power_cut ? *standby.power_cut : standby.power_cut.emplace(); }
+  void enter_anywhere() { cluster().nodes[1].roles.emplace_back("ingress"); }
+  void add_manager() {
+    for (const char* node : {"prod", "mirror"})
+      ASSERT_TRUE(world.plant(node, "drbd", "== end", "== managers\ndrbd-reactor\n== end"));
+  }
+  MadeUpRun& add_run(NeedKind kind, const std::string& node) {
+    return faults.emplace_back(mocks::quiet_run({kind, node, {}}, cluster()));
+  }
+  MadeUpRun rehearsal() {
+    MadeUpRun run = mocks::quiet_run({NeedKind::data_isolated, "mirror", {}}, cluster());
+    mocks::set_fault(run.report.faults.front(), "drbd.rehearse");
+    run.report.scenario = "rehearsal";
+    run.folder = "runs/rehearsal";
+    run.report.rehearsals = {standby};
+    run.report.checks.push_back({"rehearsal", standby.verdict, standby.summary, {}});
+    return run;
+  }
+  Assessment assessed() {
+    Survey survey{cluster(), "2026-12-19T02:00:00Z",
+                  std::make_shared<LintReport>(lint(world.facts(), {}))};
+    Rows runs = rows_of(faults);
+    if (rehearses)
+      survey.rehearsal = runs.emplace_back(row_of(rehearsal()));
+    else
+      survey.why_no_rehearsal = "the test user cannot log in";
+    return assess_runs(runs, {.survey = std::make_shared<Survey>(survey)}).value();
+  }
+  NodeCost cost(const std::string& node) {
+    const Assessment assessment = assessed();
+    return *find_by(assessment.nodes, &NodeCost::node, node);
+  }
+  std::string page() { return render(assessed(), {Format::markdown}); }
+  Argv single_points() { return pluck(assessed().single_points, &SinglePoint::component); }
+
+  testing_support::LintWorld world{"home"};
+  RehearsalResult standby;
+  bool rehearses = true;
+  std::vector<MadeUpRun> faults;
+};
+
+TEST_F(Predicted, IsTheGoldenPage) {
+  cut().lost = 9;
+  cut().seconds = 4.5;
+  const Assessment a = assessed();
+  mocks::expect_golden("assessment/predicted.txt", render(a));
+  mocks::expect_golden("assessment/predicted.de.md",
+                       render(a, {Format::markdown, Language::german}));
+  EXPECT_LT(words_of(page()).size(), 900U);
+}
+
+TEST_F(Predicted, TheOnlyWayInRulesOutDataHa) {
+  const Assessment a = assessed();
+  EXPECT_EQ(a.cluster_class, ClusterClass::unknown);
+  EXPECT_EQ(exit_code_for(a), ExitCode::inconclusive);
+  EXPECT_EQ(a.at_most, ClusterClass::backup_like);
+  EXPECT_THAT(single_points(), ElementsAre("prod", "load"));
+  EXPECT_THAT(page(), AllOf(HasSubstr("AT BEST BACKUP-LIKE"),
+                            HasSubstr("Without load, users are cut off until it is back")));
+}
+
+TEST_F(Predicted, APersonRulesOutHaButConfirmsNothing) {
+  enter_anywhere();
+  EXPECT_EQ(assessed().at_most, ClusterClass::data_ha);
+  EXPECT_EQ(cost("prod").time.until, Until::person);
+  EXPECT_EQ(cost("prod").time.ms, 12'000);
+  EXPECT_EQ(cost("load").time.basis, Basis::unknown);
+  EXPECT_THAT(page(), AllOf(HasSubstr(": NOT HA"), Not(HasSubstr("DATA-HA"))));
+}
+
+TEST_F(Predicted, NoPredictionMeetsARule) {
+  enter_anywhere();
+  add_manager();
+  const Assessment a = assessed();
+  EXPECT_EQ(a.cluster_class, ClusterClass::unknown);
+  EXPECT_EQ(a.at_most, ClusterClass::ha);
+  for (const RuleResult& rule : a.rules)
+    EXPECT_EQ(rule.state, Verdict::unknown) << rule_entry(rule.rule).id;
+  EXPECT_THAT(single_points(), IsEmpty());
+  EXPECT_THAT(page(), AllOf(HasSubstr(": UNKNOWN"), HasSubstr("that drbd-reactor needs"),
+                            Not(HasSubstr("No loss in"))));
+}
+
+TEST_F(Predicted, TheClusterFileSaysWhetherItsOwnAutomationTakesOver) {
+  cluster().takeover_after = std::chrono::seconds(30);
+  EXPECT_EQ(cost("prod").time.until, Until::by_itself);
+  add_manager();
+  cluster().takeover_after = Nanos();
+  EXPECT_EQ(cost("prod").time.until, Until::person);
+}
+
+TEST_F(Predicted, ALossOnACopyRulesOutDataHa) {
+  enter_anywhere();
+  add_manager();
+  cut().lost = 9;
+  EXPECT_EQ(assessed().at_most, ClusterClass::backup_like);
+  EXPECT_THAT(page(), AllOf(HasSubstr("A power cut on a copy lost"),
+                            HasSubstr("**predicted:** 9 of 40 acknowledged uploads")));
+  add_run(NeedKind::data_power, "prod");
+  EXPECT_EQ(state_of(assessed(), AssessRule::service_loss), Verdict::fail);
+  EXPECT_EQ(cost("prod").data.lost, 9U) << "a lucky run does not hide it";
+}
+
+TEST_F(Predicted, AFailedRehearsalRulesOutDataHaAndIsMendedFirst) {
+  enter_anywhere();
+  add_manager();
+  standby.verdict = Verdict::fail;
+  standby.predicted_outage_ms.reset();
+  const Assessment a = assessed();
+  EXPECT_EQ(a.at_most, ClusterClass::backup_like);
+  ASSERT_FALSE(a.changes.empty());
+  EXPECT_EQ(a.changes.front().what.id, Msg::opt_mend_standby);
+}
+
+TEST_F(Predicted, WhatWasNotSeenIsUnknown) {
+  cut().unaudited = 1;
+  EXPECT_EQ(cost("prod").data.basis, Basis::unknown);
+  cut() = {.seen = LossSeen::nowhere, .unseen_because = Msg::cut_btrfs, .acknowledged = 40};
+  EXPECT_EQ(cost("prod").data.basis, Basis::unknown);
+  EXPECT_THAT(page(), HasSubstr("btrfs"));
+  rehearses = false;
+  EXPECT_EQ(cost("prod").time.ms, std::nullopt);
+  EXPECT_THAT(page(), HasSubstr("the test user cannot log in"));
+  world.lose("mirror", {Errc::unreachable, "no route"});
+  EXPECT_EQ(cost("prod").time.basis, Basis::unknown) << "a manager may run there";
+  cluster().service.reset();
+  EXPECT_EQ(cost("load").time.basis, Basis::unknown);
+}
+
+TEST_F(Predicted, ARunReplacesThePredictionOfItsNodeOnly) {
+  mocks::outage(add_run(NeedKind::node_lost, "load"), RecoveredBy::itself, 24'000, 25'000);
+  EXPECT_EQ(cost("load").time.basis, Basis::measured);
+  EXPECT_EQ(cost("load").data.basis, Basis::measured);
+  EXPECT_EQ(cost("prod").time.basis, Basis::predicted);
+  EXPECT_EQ(assessed().at_most, ClusterClass::data_ha);
+  EXPECT_THAT(single_points(), ElementsAre("prod"));
+  EXPECT_THAT(page(), HasSubstr("now predicts: until the node is back"));
+  faults.back().report.rpo.unaudited = 1;
+  EXPECT_NE(cost("load").data.basis, Basis::measured);
+}
+
+TEST_F(Predicted, AnAttendedRunGivesTheTimeAndLeavesThePersonPredicted) {
+  MadeUpRun& run = add_run(NeedKind::data_power, "prod");
+  run.report.attended = true;
+  mocks::outage(run, RecoveredBy::operator_steps, 26'000, 27'000);
+  EXPECT_EQ(cost("prod").time.ms, 27'000);
+  EXPECT_EQ(state_of(assessed(), AssessRule::unattended), Verdict::fail);
+  add_manager();
+  EXPECT_EQ(state_of(assessed(), AssessRule::unattended), Verdict::unknown);
+  EXPECT_THAT(single_points(), ElementsAre("load"));
+}
+
+TEST_F(Predicted, DataComesFirstAmongThreeChanges) {
+  cut().lost = 9;
+  const auto words = [](const BestChange& one) { return one.what.english() + one.gain.english(); };
+  EXPECT_THAT(pluck(assessed().changes, words),
+              ElementsAre(HasSubstr("durable-uploads"),
+                          AllOf(HasSubstr("second-ingress"), HasSubstr("load is lost")),
+                          AllOf(HasSubstr("drbd-reactor"), HasSubstr("prod loses power"))));
+}
+
+TEST_F(Predicted, AnErrorOfCheckFillsTheChanges) {
+  ASSERT_TRUE(world.plant("prod", "drbd", "disk:UpToDate", "disk:Inconsistent"));
+  EXPECT_THAT(render_json(assessed()), HasSubstr("fix what `check` found"));
+}
+
+TEST_F(Predicted, OnlyTodaysRehearsalCounts) {
+  cut().lost = 9;
+  faults.push_back(rehearsal());
+  EXPECT_EQ(assessment_testing::assess(faults).at_most, ClusterClass::backup_like);
+  cut().lost = 0;
+  EXPECT_EQ(state_of(assessed(), AssessRule::service_loss), Verdict::unknown);
+}
+
+TEST_F(Predicted, AWatchdogThatNoRunHasTriedMayBeFencing) {
+  add_run(NeedKind::node_lost, "load");
+  EXPECT_EQ(state_of(assessed(), AssessRule::fencing), Verdict::fail);
+  for (const std::string node : {"prod", "mirror"})
+    faults.back().environment["node: " + node + " unit sbd.service"] = "running";
+  EXPECT_EQ(state_of(assessed(), AssessRule::fencing), Verdict::unknown);
+}
+
+TEST_F(Predicted, PictureAndJsonMarkEachSinglePoint) {
+  const auto marked = [this] {
+    const std::string html = render(assessed(), {Format::html});
+    return (html.size() - replace_all(html, "<rect class=\"single\"", "").size()) / 20;
+  };
+  EXPECT_EQ(marked(), 2U);
+  const auto json = nlohmann::json::parse(render_json(assessed()));
+  EXPECT_EQ(json["single_points_of_failure"][1]["basis"], "predicted");
+  EXPECT_EQ(json["single_points_of_failure"][1]["run"], nullptr);
+  EXPECT_EQ(json["nodes"][2]["outage"]["until"], "node-back");
+  add_manager();
+  EXPECT_EQ(marked(), 1U);
+}
+
+}  // namespace
+}  // namespace ernstfall::prediction_test
