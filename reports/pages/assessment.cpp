@@ -147,7 +147,8 @@ class AssessmentPage {
            everyday(),
            {Msg::year_title, {Paragraph{year_text(a_.year)}, year_table(a_.year, view_)}},
            rules()});
-    for (const NextClass& next : a_.next) page.sections.push_back(gaps(next));
+    std::vector<Text> shown;
+    for (const NextClass& next : a_.next) page.sections.push_back(gaps(next, shown));
     if (!a_.has_faults()) page.sections.push_back(untested_section(a_));
     page.sections.push_back(left_out());
     page.sections.push_back(differences());
@@ -245,13 +246,25 @@ class AssessmentPage {
     return {Msg::assess_rules, {std::move(all)}};
   }
 
-  Section gaps(const NextClass& next) const {
+  bool is_predicted(const Gap& gap) const {
+    const auto& statements = a_.rules[static_cast<std::size_t>(gap.rule)].statements;
+    return !gap.evidence.empty() && std::ranges::all_of(gap.evidence, [&](std::size_t index) {
+      const RunFinding& one = statements[index];
+      return one.text.id == Msg::evidence_predicted || one.text.has(Msg::cut_would_lose);
+    });
+  }
+
+  // A page without faults is meant to be short, so it leaves out the options that it has `shown`.
+  Section gaps(const NextClass& next, std::vector<Text>& shown) const {
     Conclusions all;
     for (const Gap& gap : next.gaps) {
       if (gap.state != Verdict::fail && !a_.has_faults()) continue;
-      Conclusion one{tone_of(gap.state), named(kRuleVerdicts, gap.state).words,
-                     rule_entry(gap.rule).id, gap.missing};
+      Conclusion one{
+          tone_of(gap.state), named(kRuleVerdicts, gap.state).words, rule_entry(gap.rule).id,
+          is_predicted(gap) ? with_note(gap.missing, Msg::basis_predicted) : gap.missing};
       for (const GapOption& option : gap.options) {
+        if (!a_.has_faults() && contains(shown, option.what)) continue;
+        shown.push_back(option.what);
         one.lines.push_back(
             with_notes(option.what, {labelled(Msg::assess_trade_off, option.trade_off)}));
         one.lines.back().mark = std::to_string(one.lines.size()) + ".";

@@ -102,7 +102,7 @@ std::optional<TimeCost> lasting_outage(const NodeLoss& loss) {
                 {Msg::cost_needs, {pluck(gone, title)}}};
   const Hop& first = gone.front().hop;
   if (first.kind == HopKind::entry || loss.is_only_control) return cost;
-  if (!first.on_volume)
+  if (!first.on_volume && first.kind != HopKind::drbd)
     cost.mend = {{Msg::next_spread_hop, {inner(first.title()), loss.node}}, Msg::opt_hop_cost};
   else
     cost.mend = {first.has_pods() ? Text(Msg::next_unblock_pod, {inner(first.title())})

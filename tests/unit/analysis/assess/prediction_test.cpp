@@ -180,6 +180,7 @@ TEST_F(Predicted, ARunReplacesThePredictionOfItsNodeOnly) {
 }
 
 TEST_F(Predicted, AnAttendedRunGivesTheTimeAndLeavesThePersonPredicted) {
+  enter_anywhere();
   MadeUpRun& run = add_run(NeedKind::data_power, "prod");
   run.report.attended = true;
   mocks::outage(run, RecoveredBy::operator_steps, 26'000, 27'000);
@@ -187,7 +188,7 @@ TEST_F(Predicted, AnAttendedRunGivesTheTimeAndLeavesThePersonPredicted) {
   EXPECT_EQ(state_of(assessed(), AssessRule::unattended), Verdict::fail);
   add_manager();
   EXPECT_EQ(state_of(assessed(), AssessRule::unattended), Verdict::unknown);
-  EXPECT_THAT(single_points(), ElementsAre("load"));
+  EXPECT_THAT(single_points(), IsEmpty());
 }
 
 TEST_F(Predicted, DataComesFirstAmongThreeChanges) {
@@ -199,9 +200,22 @@ TEST_F(Predicted, DataComesFirstAmongThreeChanges) {
                           AllOf(HasSubstr("drbd-reactor"), HasSubstr("prod loses power"))));
 }
 
-TEST_F(Predicted, AnErrorOfCheckFillsTheChanges) {
-  ASSERT_TRUE(world.plant("prod", "drbd", "disk:UpToDate", "disk:Inconsistent"));
-  EXPECT_THAT(render_json(assessed()), HasSubstr("fix what `check` found"));
+TEST_F(Predicted, ABrokenCopyIsRepairedFirstAndCheckFillsTheChanges) {
+  enter_anywhere();
+  add_manager();
+  EXPECT_THAT(assessed().changes, IsEmpty());
+  ASSERT_TRUE(world.plant("prod", "drbd", "peer-disk:UpToDate", "peer-disk:Inconsistent"));
+  ASSERT_TRUE(world.plant("mirror", "drbd", " disk:UpToDate", " disk:Inconsistent"));
+  const std::vector<BestChange> changes = assessed().changes;
+  ASSERT_FALSE(changes.empty());
+  EXPECT_EQ(changes.front().what.id, Msg::opt_resync);
+  EXPECT_THAT(changes.back().what.english(), HasSubstr("drbd.disk"));
+}
+
+TEST_F(Predicted, TheOnlyGoodCopyIsNotToBeMovedAway) {
+  ASSERT_TRUE(world.plant("prod", "drbd", " disk:UpToDate", " disk:Inconsistent"));
+  EXPECT_EQ(cost("mirror").time.until, Until::node_back);
+  EXPECT_EQ(cost("mirror").time.mend.value().what.id, Msg::opt_resync);
 }
 
 TEST_F(Predicted, OnlyTodaysRehearsalCounts) {
