@@ -81,7 +81,10 @@ day_after() {
   check "limits knows where the volume is" answers '[01]' /srv/cloud limits
   check "kill-prod is refused" answers 69 'Primary is mirror now' run kill-prod --yes
 }
-trial() { check "a trial is conclusive" answers 0 'GO AHEAD' try-upgrade --yes "$@"; }
+trial() {
+  check "a trial passes, and the pod can stray" \
+    answers 1 'STOP.*new version works on a copy.*path.stray-pod' try-upgrade --yes "$@"
+}
 turned_power_cut() {
   check "the runbook works the other way round" \
     answers '[01]' 'mirror loses power' run kill-prod-attended --primary mirror --yes

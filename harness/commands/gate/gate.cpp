@@ -1,12 +1,9 @@
 // gate: chooses the tests of a gate, and reports it.
-#include "harness/analysis/night/plan.h"
-#include "harness/commands/chosen_scenarios.h"
+#include "harness/commands/allowed_tests.h"
 #include "harness/commands/gate/gate_run.h"
 #include "harness/commands/launch/signals.h"
-#include "harness/commands/none_fits.h"
 #include "harness/commands/run/awake.h"
 #include "harness/commands/run/run_and_print.h"
-#include "harness/execution/faults/fault.h"
 #include "harness/execution/run/guards/expected_targets.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/lists.h"
@@ -15,54 +12,6 @@ namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-
-// A node without a switch may never have been crashed, and a refusal would end the whole gate.
-bool lacks_a_switch(Scenario scenario, const Cluster& cluster) {
-  for (FaultStep& step : scenario.faults)
-    if (find_fault(step.fault)->needs_power_control && !step.params.contains("by"))
-      step.params["by"].text = "switch";
-  return !check_fault_plans(scenario, cluster);
-}
-
-Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const Cluster& cluster) {
-  ERNSTFALL_CHECK(check_chosen_words(cluster, settings.scenarios));
-  if (settings.wanted.empty() &&
-      cluster.nights.value_or(NightsConfig()).faults == NightsConfig::Faults::never)
-    return std::vector<Scenario>();
-  ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, settings.scenarios));
-  ERNSTFALL_TRY(std::vector<Scenario> all, settings.wanted.empty()
-                                               ? load_nightly_scenarios(cluster, found, false)
-                                               : load_scenarios(cluster, found.files));
-  std::vector<std::string> wanted = settings.wanted;
-  for (std::string& file : wanted) {
-    if (std::error_code ec; !fs::is_regular_file(file, ec)) continue;
-    ERNSTFALL_TRY(const Scenario written, read_scenario(file));
-    ERNSTFALL_TRY(Scenario fitted, scenario_for(written, cluster));
-    std::erase_if(all, [&written](const Scenario& one) { return one.name == written.name; });
-    all.push_back(std::move(fitted));
-    file = written.name;
-  }
-  const auto none = [&cluster, &settings, fitting = all] {
-    return tl::unexpected(
-        none_fits(cluster, fitting, settings.scenarios,
-                  "belongs to a nightly run and is run once (--scenario names one)"));
-  };
-  if (all.empty()) return none();
-  std::vector<std::string> names = pluck(all, &Scenario::name);
-  for (const std::string& name : wanted) {
-    if (contains(names, name)) continue;
-    note_hidden_scenarios(found);
-    const auto nearest = nearest_name(name, names);
-    return fail(Errc::usage, "--scenario {}: none of that name fits cluster {}{}", name,
-                cluster.name, nearest ? "; did you mean " + *nearest + "?" : "");
-  }
-  const NightChoice nightly = night_choice(cluster);
-  std::erase_if(all, [&](const Scenario& one) {
-    return !is_for_gate(one, wanted, nightly) || (wanted.empty() && lacks_a_switch(one, cluster));
-  });
-  if (all.empty() && !contains(wanted, kNightRehearsal)) return none();
-  return all;
-}
 
 // After a move, the gate goes on with the scenarios that hit the same machines as before.
 Status leave_out_turned(std::vector<Scenario>& scenarios, const Cluster& cluster,
@@ -81,25 +30,14 @@ Status leave_out_turned(std::vector<Scenario>& scenarios, const Cluster& cluster
   return {};
 }
 
-// None: the cluster has no standby, or its owner wants no rehearsal.
-Result<std::optional<Scenario>> gate_rehearsal(const Cluster& cluster,
-                                               const GateSettings& settings) {
-  if (!cluster.nights.value_or(NightsConfig()).rehearse &&
-      !contains(settings.wanted, kNightRehearsal))
-    return std::nullopt;
-  ERNSTFALL_TRY(const Scenario written, read_scenario(kNightRehearsal, settings.cluster.file));
-  const auto fitted = scenario_for(written, cluster);
-  if (!fitted || !is_rehearsal(*fitted)) return std::nullopt;
-  return *fitted;
-}
-
 Result<GateTests> tests_of_gate(const Cluster& cluster, const GateSettings& settings) {
   GateTests tests;
   if (settings.upgrade.is_given()) {
     ERNSTFALL_TRY(tests.trial, plan_trial(cluster, settings.upgrade, settings));
   }
-  ERNSTFALL_TRY(tests.rehearsal, gate_rehearsal(cluster, settings));
-  ERNSTFALL_TRY(tests.faults, gate_scenarios(settings, cluster));
+  ERNSTFALL_TRY(tests.rehearsal,
+                allowed_rehearsal(cluster, settings.cluster.file, settings.wanted));
+  ERNSTFALL_TRY(tests.faults, allowed_faults(cluster, settings.scenarios, settings.wanted));
   ERNSTFALL_CHECK(leave_out_turned(tests.faults, cluster, settings));
   return tests;
 }

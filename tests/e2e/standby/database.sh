@@ -32,6 +32,7 @@ database_rehearsal() {
   spares_production "a rehearsal passes" 0 'together with db.*cloud to db:6432' rehearse
 }
 database_trials() {
-  spares_production "a good migration" 0 'GO AHEAD' try-upgrade --image lab/with-db:2
+  spares_production "a good migration, whose pod can stray" 1 \
+    'STOP.*plain commands could cause an outage.*new version works on a copy' try-upgrade --image lab/with-db:2
   spares_production "one that fails" 1 'STOP.*null values' try-upgrade --image lab/with-db:3
 }
