@@ -198,8 +198,9 @@ Status Guests::format_resource(const std::string& resource, Deadline deadline) {
   // minutes, and room on the host.
   const std::string format = fmt::format(
       "drbdadm new-current-uuid --clear-bitmap {0}/0\n"
+      // DRBD 9 lists its peers by name, so one without a disk may come first.
       "both_have_data() {{\n"
-      "  case $(drbdadm dstate {0}) in UpToDate/UpToDate*) ;; *) return 1 ;; esac\n"
+      "  case $(drbdadm dstate {0}) in UpToDate/*UpToDate*) ;; *) return 1 ;; esac\n"
       "}}\n"
       "for try in $(seq 60); do both_have_data && break || sleep 0.5; done\n"
       "both_have_data || drbdadm invalidate-remote {0}\n"

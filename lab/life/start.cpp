@@ -38,7 +38,7 @@ Status Guests::check_life(Deadline deadline) {
   for (const LabResource& other : topology_.drbd_others)
     all.push_back({other.primary, "health of " + other.name,
                    fmt::format("mountpoint /srv/{0} >&2\n"
-                               "drbdadm dstate {0} | grep -qx UpToDate/UpToDate || "
+                               "drbdadm dstate {0} | grep -q ^UpToDate/.\\*UpToDate || "
                                "{{ drbdadm dstate {0} >&2; exit 1; }}\n",
                                other.name)});
   if (topology_.volume.full_activity_log)

@@ -42,6 +42,7 @@ answer_with() { # POLICY: what becomes of writes without quorum, until the next 
 
 topology=$top/lab/topologies/quorum.yaml
 bring_lab_up
+check "its first start has copied no disk" on_node prod '! journalctl _TRANSPORT=kernel | grep invalidate-remote'
 check "every fault of DRBD" "$top/tests/e2e/faults_test.sh" "$program" --lab "$lab" --faults "$top/tests/e2e/faults-drbd9.tsv"
 
 run_scenario lose-quorum-mirror mirror
