@@ -88,23 +88,23 @@ reboot_by() { # NODE COMMAND...
   look_max=10 check "$1 is back" eventually 400 has_booted_since "$1" "$boot"
 }
 reboot_node() { reboot_by "$1" on_node "$1" 'systemctl reboot'; }
-is_ready() { check "the cluster is ready" answers 0 READY check --for upgrade --wait 10m; }
+is_ready() { check "the cluster is ready" answers 0 READY check --for upgrade --wait 10min; }
 
+library_on() { # NODE
+  check "$1 gets a new library" run_script_on "$1" next-package zlib1g || return
+  gate_says 0 "GO AHEAD.*with the 1 change since.*zlib1g[^ ]*@$1.*next1" || return
+  if [ "$1" = mirror ]; then
+    check "its reboot is announced as harmless" has_said 'Reboot mirror. Users stay served'
+    cuts_off_at_most 0 "mirror's reboot" reboot_node mirror
+  else
+    check "its reboot is announced as an outage" has_said "Reboot $1. Users are cut off"
+    cuts_off_at_most 400 "$1's reboot" reboot_node "$1"
+  fi
+  is_ready
+}
 library() {
-  local name
-  gate_says 0 'GO AHEAD.*1. Reboot mirror. Users stay served' || return
-  for name in mirror prod; do
-    check "$name gets a new library" run_script_on $name next-package zlib1g || return
-    gate_says 0 "GO AHEAD.*with the 1 change since.*$name.*zlib1g.*next1" || return
-    if [ $name = mirror ]; then
-      cuts_off_at_most 0 "mirror's reboot" reboot_node mirror
-    else
-      check "prod's reboot is announced as an outage" has_said 'Reboot prod. Users are cut off'
-      cuts_off_at_most 400 "prod's reboot" reboot_node prod
-    fi
-    is_ready || return
-  done
-  gate_says 0 'GO AHEAD.*rehearsal just now'
+  gate_says 0 'GO AHEAD.*1. Reboot mirror' && library_on mirror && library_on prod &&
+    gate_says 0 'GO AHEAD.*rehearsal just now'
 }
 
 # The lab's `k3s` is a script that starts Kubernetes' own programs, so those are replaced with it.
