@@ -134,9 +134,10 @@ class AssessmentPage {
   Document page() const {
     Document page;
     page.title = {Msg::assess_title, {a_.cluster}};
-    if (const auto& survey = a_.settings.survey)
-      page.about.emplace_back(Text(), Text(Msg::glance_checked, {UtcValue{survey->utc}}));
-    page.about.emplace_back(Text(), a_.has_faults() ? runs_text(a_) : Msg::glance_no_faults);
+    const auto& survey = a_.settings.survey;
+    page.about = {{{},
+                   clauses(survey ? Text(Msg::glance_checked, {UtcValue{survey->utc}}) : Text(),
+                           a_.has_faults() ? runs_text(a_) : Msg::glance_no_faults)}};
     page.finding = class_finding(a_);
     page.sections = {glance_section(a_, view_), sources_section(a_, view_)};
     if (a_.has_faults())

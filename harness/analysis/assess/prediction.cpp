@@ -19,11 +19,6 @@ FigureValue roughly(double ms) {
   return {format_roughly(std::chrono::milliseconds(static_cast<std::int64_t>(ms)))};
 }
 
-Text why_no_rehearsal(const Survey* survey) {
-  return survey == nullptr || survey->why_no_rehearsal.empty() ? Text(Msg::cost_no_rehearsal)
-                                                               : survey->why_no_rehearsal;
-}
-
 struct Takeover {
   std::optional<double> ms = {};
   Text why_unknown = {};
@@ -31,8 +26,8 @@ struct Takeover {
 };
 
 // One standby that can take over is enough, and the slowest of those sets the time.
-Takeover rehearsed_takeover(const Survey* survey, const Row& rehearsal) {
-  if (!rehearsal) return {.why_unknown = why_no_rehearsal(survey)};
+Takeover rehearsed_takeover(const Row& rehearsal) {
+  if (!rehearsal) return {.why_unknown = Msg::cost_no_rehearsal};
   if (rehearsal->standbys.empty()) return {.why_unknown = rehearsal->why_not};
   Takeover takeover;
   for (const RehearsedStandby& standby : rehearsal->standbys) {
@@ -150,7 +145,7 @@ const RehearsedStandby* worst_cut(const Row& rehearsal) {
 TimeCost predict_time(const std::string& node, const std::string& primary, const Survey* survey,
                       const Row& rehearsal) {
   using namespace node_prediction;
-  const Takeover takeover = rehearsed_takeover(survey, rehearsal);
+  const Takeover takeover = rehearsed_takeover(rehearsal);
   if (survey == nullptr)
     return node == primary && rehearsal ? time_of_primary(takeover, std::nullopt)
                                         : unknown_time(Msg::cost_not_checked);

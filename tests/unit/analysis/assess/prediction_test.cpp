@@ -64,7 +64,9 @@ class Predicted : public testing::Test {
       survey.rehearsal = runs.emplace_back(row_of(rehearsal()));
     else
       survey.why_no_rehearsal = "the test user cannot log in";
-    return assess_runs(runs, {.survey = std::make_shared<Survey>(survey)}).value();
+    AssessSettings settings;
+    settings.survey = std::make_shared<Survey>(survey);
+    return assess_runs(runs, settings).value();
   }
   NodeCost cost(const std::string& node) {
     const Assessment assessment = assessed();
@@ -155,13 +157,15 @@ TEST_F(Predicted, AFailedRehearsalRulesOutDataHaAndIsMendedFirst) {
 TEST_F(Predicted, WhatWasNotSeenIsUnknown) {
   cut().unaudited = 1;
   EXPECT_EQ(cost("prod").data.basis, Basis::unknown);
-  cut() = {.seen = LossSeen::nowhere, .unseen_because = Msg::cut_btrfs, .acknowledged = 40};
+  cut().unaudited = 0;
+  cut().seen = LossSeen::nowhere;
+  cut().unseen_because = Msg::cut_btrfs;
   EXPECT_EQ(cost("prod").data.basis, Basis::unknown);
   EXPECT_THAT(page(), HasSubstr("btrfs"));
   rehearses = false;
   EXPECT_EQ(cost("prod").time.ms, std::nullopt);
   EXPECT_THAT(page(), HasSubstr("the test user cannot log in"));
-  world.lose("mirror", {Errc::unreachable, "no route"});
+  world.lose("mirror", fail(Errc::unreachable, "no route").value());
   EXPECT_EQ(cost("prod").time.basis, Basis::unknown) << "a manager may run there";
   cluster().service.reset();
   EXPECT_EQ(cost("load").time.basis, Basis::unknown);
