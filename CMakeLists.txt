@@ -5,7 +5,7 @@ if(CMAKE_BUILD_TYPE STREQUAL "Quick" AND NOT DEFINED CMAKE_CXX_COMPILER AND NOT 
   find_program(CMAKE_CXX_COMPILER NAMES clang++ c++)
 endif()
 
-project(ernstfall VERSION 1.4.0 LANGUAGES CXX
+project(ernstfall VERSION 2.0.0 LANGUAGES CXX
         DESCRIPTION "Chaos and high-availability validation harness for K3s + DRBD clusters")
 
 set(CMAKE_CXX_STANDARD 20)
