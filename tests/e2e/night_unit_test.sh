@@ -15,7 +15,7 @@ at_dash() { "$program" lab ssh dash --lab "$lab" -- "$1"; }
 
 install_on_dash() {
   local root=$work/root library
-  DESTDIR=$root cmake --install "$(dirname "$program")" --strip >/dev/null
+  DESTDIR=$root cmake --install "$(dirname "$program")" --strip >/dev/null || return
   mkdir -p "$root/usr/local/lib" "$root$config/secrets/home"
   # The node has the same Debian, but not every library.
   at_dash 'ls /usr/lib/x86_64-linux-gnu' </dev/null >"$work/libraries"
@@ -86,7 +86,7 @@ killed_by() { # TITLE CAUSE OPTIONS
 }
 
 bring_lab_up
-install_on_dash
+check "Ernstfall is installed on dash" install_on_dash || exit 1
 
 night
 check "the first night tells of its warnings" told_once 'users are served; warning' 'scenario passed'
