@@ -107,7 +107,7 @@ unit_tests(lab 5 ernstfall_lab)
 unit_tests(files 5 ernstfall_faults ernstfall_verdict ernstfall_lab)
 unit_tests(sim 70 ernstfall_sim
            LONG SimulatedYear.*:SimulatedNights.*:SimulatedSearch.*:SimulatedLimits.*:SimulatedGate.*:*NextNight*)
-unit_tests(cli 60 ernstfall_inject ernstfall_history)
+unit_tests(cli 60 ernstfall_facts ernstfall_inject ernstfall_history)
 
 if(unclaimed_tests)
   message(FATAL_ERROR "No call of unit_tests() builds ${unclaimed_tests}")

@@ -4,7 +4,11 @@
 
 #include <filesystem>
 
+#include "harness/execution/facts/inventory.h"
+#include "harness/execution/inject/journal.h"
+#include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/json.h"
+#include "harness/input/cluster/stored_cluster.h"
 #include "tests/unit/commands/cli/program_testing.h"
 
 namespace ernstfall {
@@ -107,7 +111,8 @@ void expect_same_rto(const Json& stored, const Json& now) {
 }
 
 TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
-  EXPECT_EQ(run_folders().size(), GetParam() == std::string_view("90ee11b") ? 3U : 2U);
+  const std::string_view release = GetParam();
+  EXPECT_EQ(run_folders().size(), release == "90ee11b" || release == "dc4e62c" ? 3U : 2U);
   for (const fs::path& folder : run_folders()) {
     SCOPED_TRACE(folder.filename());
     const auto text = read_file(folder / "result.json", 1U << 20U);
@@ -136,7 +141,7 @@ TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
 
 INSTANTIATE_TEST_SUITE_P(Of, Releases,
                          ::testing::Values("2dfb1ce", "16dba31", "5b6f270", "c6b5179", "3aa5d2a",
-                                           "90ee11b"),
+                                           "90ee11b", "dc4e62c"),
                          [](const auto& one) { return std::string(one.param); });
 
 class SecondRelease : public Releases {};
@@ -199,6 +204,45 @@ TEST_P(Release140, ItsMemoryKeepsWhatWasSurvived) {
   EXPECT_EQ(proof["all_outages_ms"]["upper"], 1372.607662);
 }
 INSTANTIATE_TEST_SUITE_P(Of, Release140, ::testing::Values("90ee11b"));
+
+class Release200 : public Releases {};
+TEST_P(Release200, ItsMemoryKeepsTheLossOnACopy) {
+  for (const fs::path& folder : run_folders()) fs::remove_all(folder);
+  Json cut = remembered_proof("rehearsal")["rehearsal"]["power_cut"];
+  EXPECT_EQ(cut["acknowledged"], 110);
+  EXPECT_EQ(cut["lost"], 73);
+}
+
+TEST_P(Release200, ItsInventoryNamesEachPackage) {
+  const std::string text =
+      read_file(at("runs/20270106T080354Z-kill-service/inventory.txt")).value();
+  EXPECT_EQ(parse_inventory(text)["package@atlas"]["zlib1g:amd64"], "1:1.2.13.dfsg-1+deb12u1");
+  EXPECT_EQ(inventory_digests(text)["package@atlas"], "f5cc81d385d3") << "as memory.sqlite has it";
+}
+
+TEST_P(Release200, ItsUnfinishedRunSaysWhatItOwes) {
+  const fs::path folder = at("unfinished/20270106T080618Z-kill-prod-attended");
+  ASSERT_TRUE(write_file_atomic(folder / "journal.jsonl", "damaged\n"));
+  const JournalState from_copy = read_journal(folder).value();
+  Argv open;
+  for (const UndoEntry& undo : from_copy.undos)
+    if (!undo.clean) open.push_back(undo.what);
+  EXPECT_THAT(open, ::testing::IsSupersetOf({"node.power-off on atlas", "the failback"}));
+  EXPECT_EQ(load_whole_cluster(folder).value().runbook.value().restore.front().run.back(),
+            "--token=made-up-for-the-test");
+}
+
+TEST_P(Release200, ItsOutboxStillDeliversItsTitle) {
+  const std::string cluster = at("missing.yaml");
+  const fs::path outbox = folder_.path() / "cache/ernstfall/outbox";
+  fs::create_directories(outbox);
+  fs::copy(at("outbox.json"), outbox / (sha256_hex(cluster).substr(0, 16) + ".json"));
+  fs::permissions(write("tell", "#!/bin/sh\ncat >\"$0.told\"\n"), fs::perms::owner_all);
+  EXPECT_EQ(run({"night", "--cluster", cluster, "--yes"}).exit_code, 64);
+  EXPECT_THAT(read_file(at("tell.told")).value_or(""),
+              HasSubstr("users are served; warning drbd.unfenced"));
+}
+INSTANTIATE_TEST_SUITE_P(Of, Release200, ::testing::Values("dc4e62c"));
 
 class RemovedWords : public Releases {
  protected:
