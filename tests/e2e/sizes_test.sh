@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # sizes_test: how long the commands take that cut nobody off, before and after a cluster has got ten
 # times its pods, files and packages. A benchmark.
-# usage: sizes_test PROGRAM [--lab NAME]
+# usage: sizes_test PROGRAM [--lab NAME] [--output FOLDER]     FOLDER keeps what the commands print
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 . "$top/tests/e2e/as_owner.sh"
@@ -24,6 +24,8 @@ add_pods() {
       selector: {matchLabels: &labels {app: app-$number}}, template: {metadata: {labels: *labels},
       spec: {schedulerName: none, containers: [{name: app, image: lab/pod:1}]}}}}"
     echo ---; done | { echo ---; cat; } | kubectl create --validate=false -f -'
+  printf 'ignore: [{rule: k8s.pod-ready, what: app-, reason: no node, until: "%s"}]\n' \
+    "$(date -d '2 days' +%F)" >>"$cluster"
 }
 add_packages() { # NODE
   # shellcheck disable=SC2016 # the node expands these
@@ -42,6 +44,7 @@ time_all() { # SIZE
   time_of "$1" limits
   time_of "$1" rehearse --yes
   time_of "$1" gate --yes
+  check "$1: that time includes the gate's tests" grep -q '^GO AHEAD' "$work/$1-gate.log"
   time_of "$1" assess --yes
 }
 
@@ -53,4 +56,5 @@ add_files 11 100
 add_pods
 for name in prod mirror load dash; do add_packages $name; done
 time_all large
+[ -z "$output" ] || cp "$work"/*.log "$cluster" "$output"
 finish
