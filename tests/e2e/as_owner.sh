@@ -17,3 +17,6 @@ init() { # USER OPTION...
 }
 set_guard() { sed -i "s/^guards: {/&$1: $2, /" "$cluster"; } # KEY VALUE
 drop_guard() { sed -i "/^guards:/s/$1: [^,]*, //" "$cluster"; } # KEY
+
+# Whether the file $said has a pattern, wherever its lines were wrapped.
+has_said() { tr -s '\n ' ' ' <"$said" | grep -qE -- "$1"; }

@@ -35,7 +35,6 @@ await_loss() {
   check "mirror loses prod" eventually 60 not_seen mirror 'drbdadm status r0 | grep role:Primary'
 }
 
-has_said() { tr -s '\n ' ' ' <"$said" | grep -qE -- "$1"; }
 answers() { # STATUS-PATTERN PATTERN COMMAND...
   ernstfall "${@:3}" --cluster "$cluster" --runs "$runs" >"$said" 2>&1
   local status=$?

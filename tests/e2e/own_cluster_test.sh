@@ -29,10 +29,11 @@ if [ "${1:-}" = --all ]; then
   check "init allows only rehearsals at night" grep -qx 'nights: {faults: never}' "$cluster"
   sed -i 's/faults: never/faults: weekly/' "$cluster"
   check "a night" ernstfall night --cluster "$cluster" --budget 5min --yes
-  status=0
-  ernstfall gate --cluster "$cluster" --scenario fill-disk-prod --dry-run >"$work/gate.log" || status=$?
+  status=0 said=$work/dry-run.log
+  ernstfall gate --cluster "$cluster" --scenario fill-disk-prod --dry-run >"$said" || status=$?
+  head -n 5 "$said"
   check "the gate does not know yet" test "$status" = 2
-  check "and says what is missing" grep -q 'Too few runs count' "$work/gate.log"
+  check "and says what is missing" has_said 'Too few runs count'
   check "DRBD is cut" on_node borg 'drbdadm disconnect all'
   ernstfall gate --cluster "$cluster" --scenario fill-disk-prod --yes >"$work/gate.log"
   check "which shuts the gate" test $? = 1

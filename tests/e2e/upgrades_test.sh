@@ -22,7 +22,6 @@ at_exit() { rm -f "$work/client-runs"; }
 run_script_on() { # NODE SCRIPT ARGUMENT...
   node "$1" "sh -es ${*:3}" <"$top/tests/e2e/upgrades/$2" >>"$work/node.log" 2>&1
 }
-has_said() { tr -s '\n ' ' ' <"$said" | grep -qE -- "$1"; }
 answers() { # STATUS PATTERN COMMAND...
   local began=$SECONDS status=0
   ernstfall "${@:3}" --cluster "$cluster" --runs "$runs" >"$said" 2>"$work/progress" || status=$?
