@@ -56,17 +56,26 @@ std::string lasting_owner(const Cluster& cluster, const Json& pod) {
   return is_static || serves_users(cluster, pod) ? "pod/" + object_name(pod) : "";
 }
 
+// The name comes from the spec, because the status has any of the tags that the node knows.
+std::string named_image(const Json& pod, const Json& status) {
+  std::string digest = split(text_of(status, "imageID"), '@').back();
+  for (const Json* container : all_containers(pod))
+    if (text_of(*container, "name") == text_of(status, "name"))
+      return split(text_of(*container, "image"), '@').front() + "@" + digest;
+  return digest;
+}
+
 void add_images(InventoryGroup& images, const Cluster& cluster, const ApiLists& api) {
   for (const Json& pod : api.items("pods")) {
     const std::string owner = lasting_owner(cluster, pod);
     if (owner.empty() || has_ended(pod) || !gone_by(pod).empty()) continue;
     for (const char* kind : {"initContainerStatuses", "containerStatuses"})
       for (const Json& container : json_at(pod, {"status", kind}))
-        if (const std::string id = text_of(container, "imageID"); !id.empty())
+        if (!text_of(container, "imageID").empty())
           add_entry(
               images,
               fmt::format("{}/{}/{}", object_namespace(pod), owner, text_of(container, "name")),
-              split(id, '@').back());
+              named_image(pod, container));
   }
 }
 

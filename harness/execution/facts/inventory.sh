@@ -47,7 +47,7 @@ programs_of_units() { # UNIT...
 container_images() { # CONTAINER...
   for engine in docker podman; do
     [ $# = 0 ] || ! has_engine $engine || ask_engine $engine container inspect \
-      --format "{{if .State.Running}}{{.Name}}$tab{{.Image}}{{end}}" "$@"
+      --format "{{if .State.Running}}{{.Name}}$tab{{.Config.Image}}@{{.Image}}{{end}}" "$@"
   done
 }
 

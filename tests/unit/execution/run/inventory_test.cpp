@@ -28,6 +28,7 @@ ClusterFacts state_of(const std::string& printed) {
 
 Json pod_of(const std::string& kind, const std::string& owner, const std::string& digest) {
   Json pod = Json::parse(R"({"metadata": {"namespace": "web", "name": "some-pod"},
+                             "spec": {"containers": [{"name": "app", "image": "cloud:1"}]},
                              "status": {"phase": "Running"}})");
   pod["metadata"]["ownerReferences"] = Json::array({{{"kind", kind}, {"name", owner}}});
   pod["status"]["containerStatuses"] =
@@ -98,7 +99,8 @@ TEST(Inventory, KeepsEveryVersionOfAPackageAndTheImageOfAContainer) {
 
 TEST(Inventory, ChangesWithAnImageAWorkloadOrItsSettings) {
   const Inventory usual = Api().inventory();
-  EXPECT_THAT(usual.at("image"), ElementsAre(Pair("web/deployment/cloud/app", "sha256:aa")));
+  EXPECT_THAT(usual.at("image"),
+              ElementsAre(Pair("web/deployment/cloud/app", "cloud:1@sha256:aa")));
   std::array<Api, 3> changed;
   changed[0].pods[0] = pod_of("ReplicaSet", "cloud-5d8f", "sha256:bb");  // a tag has moved
   changed[1].spec["containers"][0]["env"][0]["value"] = "other";
@@ -111,6 +113,7 @@ TEST(Inventory, ChangesWithAnImageAWorkloadOrItsSettings) {
 TEST(Inventory, StaysTheSameWhilePodsComeAndGo) {
   Api api;
   api.pods[0] = pod_of("ReplicaSet", "cloud-77aa", "sha256:aa");
+  api.pods[0]["status"]["containerStatuses"][0]["image"] = "cloud:latest";
   api.pods.push_back(pod_of("Job", "backup-2911", "sha256:cc"));
   api.pods.push_back(pod_of("ReplicaSet", "cloud-1111", "sha256:dd"));
   api.pods.back()["metadata"]["deletionTimestamp"] = "2027-01-01T00:00:00Z";
