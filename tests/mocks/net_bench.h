@@ -94,7 +94,7 @@ class NetBench : public ::testing::Test {
     bench.tool("modprobe", R"sh(case "$1" in
       -n) [ ! -e "$W/no-modules" ] ;; -r) rmdir "$W/module/ifb" ;; ifb) mkdir "$W/module/ifb" ;; esac)sh");
     bench.tool("nft", kFakeNft);
-    bench.tool("lsns", "exit 0");
+    bench.tool("nsenter", "exit 0");
     bench.tool("id", "echo 0");
     bench.tool("perl",
                "cat >/dev/null; [ ! -e \"$W/blind\" ] || { echo 'no packet socket' >&2; exit 1; }; "

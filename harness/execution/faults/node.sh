@@ -67,6 +67,11 @@ own_kernel() {
   [ "${kind:-none}" = none ] || no "the node is a container ($kind), and the fault would hit the machine that it runs on"
 }
 
+# Prints one process of each network namespace. lsns prints none if any process ends while it reads.
+network_pids() {
+  stat -Lc %i%n /proc/[0-9]*/ns/net 2>/dev/null | sort -t / -k 3n | awk -F / '!seen[$1]++ {print $3}'
+}
+
 kill_tree() { # PID: stopped first, so that it starts nothing more
   local child
   kill -STOP "$1" 2>/dev/null

@@ -91,7 +91,7 @@ undo() {
   in_use() {
     [ -n "$(ip -o link show type ifb)" ] && return 0
     for name in $(ip netns list 2>/dev/null | awk '{print $1}'); do [ -z "$(ip -n "$name" -o link show type ifb)" ] || return 0; done
-    for pid in $(lsns -n -t net -o PID); do [ -z "$(nsenter -t "$pid" -n ip -o link show type ifb 2>/dev/null)" ] || return 0; done
+    for pid in $(network_pids); do [ -z "$(nsenter -t "$pid" -n ip -o link show type ifb 2>/dev/null)" ] || return 0; done
     return 1
   }
   if [ -e "$keep/loaded-ifb" ]; then

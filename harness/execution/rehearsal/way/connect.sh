@@ -6,7 +6,7 @@ find_network() { # ADDRESS, or nothing for the node's own: sets $network
   need perl perl-base
   network=/proc/$$/ns/net
   [ -n "$1" ] || return 0
-  for pid in $(lsns --type net --noheadings --output PID); do
+  for pid in $(network_pids); do
     network=/proc/$pid/ns/net
     nsenter --net="$network" ip -o address show 2>/dev/null | grep -qF " $1/" && return
   done
