@@ -15,10 +15,10 @@ at_dash() { "$program" lab ssh dash --lab "$lab" -- "$1"; }
 
 install_on_dash() {
   local root=$work/root library
+  at_dash 'ls /usr/lib/x86_64-linux-gnu' </dev/null >"$work/libraries" || return
   DESTDIR=$root cmake --install "$(dirname "$program")" --strip >/dev/null || return
   mkdir -p "$root/usr/local/lib" "$root$config/secrets/home"
   # The node has the same Debian, but not every library.
-  at_dash 'ls /usr/lib/x86_64-linux-gnu' </dev/null >"$work/libraries"
   for library in $(ldd "$program" | awk '$3 ~ /^\// {print $3}'); do
     grep -qxF "${library##*/}" "$work/libraries" || cp -L "$library" "$root/usr/local/lib/"
   done
