@@ -2,7 +2,7 @@
 # connections_test: a rehearsal's listener and client, in a private network with planted firewalls.
 set -uo pipefail
 if [ "${1:-}" != inside ]; then
-  private=(unshare --map-root-user --net --pid --fork --kill-child)
+  private=(unshare --map-root-user --net --pid --mount-proc --fork --kill-child)
   "${private[@]}" nft add table ip any || { echo "skipped: no private network with nft"; exit 77; }
   exec "${private[@]}" "$0" inside
 fi
@@ -30,4 +30,16 @@ says 'refused' accept open 9201
 says '^works$' accept knock 9201
 says 'a firewall rejects' 'tcp dport 9201 reject' knock 9201
 says 'DNS' accept dns 53
+
+# The private process namespace ends these jobs with the test.
+unshare --net sleep 300 &
+pod=$!
+while [ /proc/$pod/ns/net -ef /proc/$$/ns/net ]; do :; done
+(
+  . ../../faults/node.sh 00000000
+  for _ in $(seq 300); do
+    for pause in $(seq 20); do sleep "0.0$((pause % 10))" & done
+    grep -qx $pod <<<"$(network_pids)" || no "FAILED: a pod's network is missed while processes end"
+  done
+) || status=1
 exit $status
