@@ -44,7 +44,9 @@ time_all() { # SIZE
   time_of "$1" limits
   time_of "$1" rehearse --yes
   time_of "$1" gate --yes
-  check "$1: that time includes the gate's tests" grep -q '^GO AHEAD' "$work/$1-gate.log"
+  # The verdict cannot tell: this lab's pod can stray, which is a STOP also after the tests.
+  check "$1: that time includes the gate's rehearsal" \
+    grep -q 'confirmed: the copy is gone' "$work/$1-gate.log"
   time_of "$1" assess --yes
 }
 
