@@ -45,6 +45,15 @@ agrees_with_curl() { # RESULT-FILE
   json_has "$work/compared.json" .agrees
 }
 
+# Predictions are held against measurements, so both get the same lab.
+run_assess() { # FOLDER OPTION...
+  touch "$work/client-runs"
+  ! lacks_processors || favour_the_server_while "$work/client-runs" &
+  ernstfall assess --cluster "$cluster" --output "$1" --yes "${@:2}" >>"$1.log" 2>&1
+  rm "$work/client-runs"
+  wait
+}
+
 assess() { # LABEL [SCENARIO...]
   local folder=$output/$1 names=("${@:2}") name result
   [ $# -gt 1 ] || mapfile -t names < <(basename -s .yaml "$top"/scenarios/*.yaml)
@@ -56,11 +65,8 @@ assess() { # LABEL [SCENARIO...]
   grep -q max_nodes "$cluster" || set_guard max_nodes 2
   leave_search_out || return
   start_curl
-  ! lacks_processors || favour_the_server_while "$work/client-runs" &
-  ernstfall assess --cluster "$cluster" --scenario all --scenarios "$work/$1" --output "$folder" \
-    --runs "$folder-memory" --yes --i-know-what-i-do "$lab" >>"$folder.log" 2>&1
-  rm "$work/client-runs"
-  wait
+  run_assess "$folder" --scenario all --scenarios "$work/$1" --runs "$folder-memory" \
+    --i-know-what-i-do "$lab"
   for result in "$folder"/*Z-*/result.json; do
     check "curl agrees with $(jq -r .run_id "$result")" agrees_with_curl "$result"
   done
@@ -73,8 +79,11 @@ assess() { # LABEL [SCENARIO...]
 
 predict() { # LABEL
   local folder=$output/$1-predicted
-  ernstfall assess --cluster "$cluster" --scenario rehearsal --output "$folder" --runs "$folder" --yes >>"$folder.log" 2>&1
-  check "a prediction confirms no class" json_has "$folder/assessment.json" '.class == "unknown" and .rehearsal != null' .why
+  leave_search_out || return
+  run_assess "$folder" --scenario rehearsal --runs "$folder"
+  check "a prediction confirms no class" json_has "$folder/assessment.json" '.class == "unknown"'
+  check "its rehearsal counts" json_has "$folder/assessment.json" \
+    '.rehearsal != null and .left_out == []' .left_out
 }
 
 take_steps() {
