@@ -20,6 +20,10 @@ if(ERNSTFALL_WERROR)
     "$<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-maybe-uninitialized>"
     # Only clang turns these on with -Wall and -Wconversion.
     -Wno-missing-braces -Wno-sign-conversion)
+  if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    # g++ would report global names of the group's other files. `.ci/tidy --gcc` has the full rule.
+    target_compile_options(ernstfall_options INTERFACE -Wno-shadow -Wshadow=local)
+  endif()
 elseif(CMAKE_BUILD_TYPE STREQUAL "Quick")
   target_compile_options(ernstfall_options INTERFACE -w)  # looking for warnings takes time
 endif()
