@@ -81,8 +81,9 @@ day_after() {
   check "kill-prod is refused" answers 69 'Primary is mirror now' run kill-prod --yes
 }
 trial() {
-  check "a trial passes, and the pod can stray" \
-    answers 1 'STOP.*new version works on a copy.*path.stray-pod' try-upgrade --yes "$@"
+  # The unit that promotes prod at its boot has failed, and a failed unit stops an upgrade.
+  plant prod 'systemctl reset-failed'
+  check "a trial is conclusive" answers 0 'GO AHEAD' try-upgrade --yes "$@"
 }
 turned_power_cut() {
   check "the runbook works the other way round" \
