@@ -138,8 +138,8 @@ lab_test(upgrades_kernel 500 upgrades --topology ${CMAKE_CURRENT_LIST_DIR}/topol
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
 lab_test(owner_k3s_nights 2800 owner_k3s "nights 1" take_all "nights 3" LOAD machine)
 lab_test(outage 800 outage bad_boots foreign_holder power_cut prod_returns day_after
-         turned_power_cut second_night failback
-         COVERS harness/analysis/outage/ harness/input/scenario/directions)
+         turned_power_cut second_night turned_gate failback
+         COVERS harness/analysis/outage/ harness/input/scenario/directions ${gate_code})
 lab_test(outage_k3s 1500 outage --topology stock-k3s power_cut prod_returns day_after
          "trial --image lab/cloud:2" failback LOAD machine)
 lab_test(advice_stories 900 advice --topology homelab known_stories COVERS ${advice_code})

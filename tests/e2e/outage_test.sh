@@ -3,7 +3,7 @@
 # advice_test.sh has the other kinds of outage.
 # usage: outage_test PROGRAM [--topology FILE] [--lab NAME --output FOLDER] CASE...
 #   in this order:  power_cut (or taken_over)  prod_returns  day_after  "trial OPTION..."
-#                   turned_power_cut  second_night  failback
+#                   turned_power_cut  second_night  turned_gate  failback
 #   on their own:   bad_boots  foreign_holder
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
@@ -95,8 +95,17 @@ second_night() {
   check "the next night is good" answers 0 'Nacht' night --yes --lang de
   check "and does not tell the move again" test "$(grep -c umgezogen "$said")" = 0
   check "its page has the proof" grep 'Zuletzt bewiesen' "$runs/emergency-$lab.txt"
+}
+turned_gate() {
+  # A gate considers only the faults that the cluster file allows.
+  sed 's/faults: never/faults: weekly/' "$cluster" >"$work/with-faults.yaml"
+  local cluster=$work/with-faults.yaml
   plant prod 'systemctl reset-failed'
-  check "gate leaves turned faults out" answers 2 'without .*kill-prod' gate --dry-run
+  check "gate stops a plain reboot of mirror, where the service starts by hand" \
+    answers 1 'STOP.*host.manual-start: [^:]* mirror: apache2' gate --dry-run || return
+  check "it names the faults that have turned" grep -E '^!  without [^:]*kill-prod' "$said"
+  check "and plans the others" grep -E '^  partition-load +before' "$said"
+  check "but none of those" test "$(grep -cE '^  kill-prod +before' "$said")" = 0
 }
 failback() {
   paste_commands "$runs/emergency-$lab.txt" '^(To move back from|Um von) mirror'
