@@ -229,7 +229,8 @@ test_planted() {
   "$program" run "$work/undo-fails.yaml" --cluster "$work/cluster.yaml" --runs "$work/runs" --json >"$work/inject.json" 2>"$work/inject.log" &
   pid=$!
   at_record confirmed && on_node prod 'd=/run/systemd/system/prometheus-node-exporter.service.d; mkdir -p $d && printf "[Service]\nExecStart=\nExecStart=/bin/false\nRestart=no\n" >$d/planted.conf && systemctl daemon-reload'
-  planted "an undo that fails" 3 "DIRTY"
+  planted "an undo that fails" 3 "not proven undone"
+  check "and it is never called undone" test "$(grep -c 'fault is undone' "$work/inject.log")" = 0
   on_node prod 'rm -r /run/systemd/system/prometheus-node-exporter.service.d && systemctl daemon-reload && systemctl reset-failed prometheus-node-exporter'
   heals "an undo that fails, when the cause is gone"
   no_mark prod && on_node prod 'systemctl is-active prometheus-node-exporter' || bad "heal said yes, but the unit does not run"

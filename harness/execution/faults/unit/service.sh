@@ -70,13 +70,27 @@ still_listening() { # TCP ports of the remembered processes on which someone lis
 }
 # One that dies at its start is active for a moment before. With Type=idle the moment lasts until no other job is left, ours
 # among them, or 5 s have passed: its process is still systemd's, whose name there is in parentheses.
+awaits_exec() {
+  for p in $(processes); do cat "/proc/$p/comm"; done 2>/dev/null | grep -v '^(sd-' | grep -q '^('
+}
 see_it_live() {
   left=12
-  while [ "$left" -gt 0 ] && for p in $(processes); do cat "/proc/$p/comm"; done 2>/dev/null | grep -v '^(sd-' | grep -q '^('; do
+  while [ "$left" -gt 0 ] && awaits_exec; do
     left=$((left - 1))
     sleep 0.5
   done
   sleep 1
+}
+running_since() { for p in $(processes); do started "$p"; done | sort -n | head -n 1; } # in ticks
+# The dead-man or systemd may have started it just now, so the proof has to see it live, too.
+stays_alive() {
+  ticks_per_s=100
+  now=$(started self)
+  since=$(running_since)
+  [ -n "$since" ] || no "$unit has no process"
+  [ $((now - since)) -lt $ticks_per_s ] || awaits_exec || return 0
+  see_it_live
+  [ "$(running_since)" = "$since" ] || no "$unit has ended just after its start"
 }
 bring_back() { # starts what was remembered and is not active
   [ -e "$keep/was" ] && ! taken_away || return 0
@@ -95,7 +109,7 @@ is_back() { # no, unless all of it is active
     state=$(prop ActiveState "$u")
     [ "$state" = active ] || no "$u is $state"
   done <"$keep/was"
-  [ -n "$(processes)" ] || no "$unit has no process"
+  stays_alive
   say "$(tr '\n' ' ' <"$keep/was")active again"
 }
 

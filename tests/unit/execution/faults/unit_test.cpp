@@ -117,6 +117,29 @@ TEST(UnitKill, StartsNothingThatPacemakerHasMoved) {
       << "Pacemaker still wants it here";
 }
 
+// Somebody else starts the service at the moment when the proof asks for its process.
+TEST_P(ServiceFault, IsNotUndoneByAServiceThatDiesAtItsStart) {
+  for (const bool lives : {false, true}) {
+    testing_support::ScriptBench bench;
+    bench.tool("service", lives ? "while [ -e $W/pid ]; do sleep 0.2; done" : "sleep 0.5");
+    bench.tool("systemctl", R"(case "$*" in
+      *ActiveState*) echo active ;;
+      *FreezerState*) echo running ;;
+      is-active*) exit 3 ;;
+      *MainPID*)
+        [ -e $W/pid ] || { : >$W/pid; $W/bin/service >/dev/null 2>&1 & echo $! >$W/pid; }
+        cat $W/pid ;;
+    esac)");
+    const auto plan = plan_on_prod(GetParam(), "apache2");
+    ASSERT_TRUE(plan) << to_string(plan.error());
+    std::filesystem::create_directories(bench.path("run/0123abcd"));
+    bench.write("run/0123abcd/was", "apache2.service\n");
+    const auto undone = bench.undone(*plan);
+    EXPECT_EQ(undone.ok, lives) << undone.out << undone.err;
+    EXPECT_TRUE(bench.has("pid")) << "the proof has asked for the process";
+  }
+}
+
 TEST(UnitCrashLoop, KillsNotTooOftenAndNotTooSeldom) {
   const auto plan = plan_on_prod("unit.crash-loop", "apache2", "500ms");
   ASSERT_TRUE(plan);
