@@ -130,7 +130,7 @@ Conclusions rules_in(const LintReport& report, LintState state, Tone tone, Msg w
 }
 
 bool is_urgent(const Situation& situation) {
-  return situation.is_outage() && situation.advice.users_served != true &&
+  return situation.is_outage() && situation.advice.users != outage::Served::yes &&
          !situation.procedures.empty();
 }
 
@@ -156,7 +156,7 @@ Document page_of(const LintReport& report, const View& view) {
   }
   // The forecast begins with a node that serves users.
   const Situation& now = report.situation;
-  if (!now.is_outage() || (now.advice.users_served == true && !now.primary.empty()))
+  if (!now.is_outage() || (now.advice.users == outage::Served::yes && !now.primary.empty()))
     page.sections.push_back(path_section(report, view));
   add(Msg::lint_errors, found_rules(report, LintSeverity::error, Tone::bad, Msg::lint_error, view));
   add(Msg::lint_warnings,

@@ -29,13 +29,13 @@ Finding promotion_finding(const outage::Advice& advice) {
   if (word == Msg::now_safe && !advice.options.back().may_lose.empty()) word = Msg::now_safe_if;
   if (advice.candidate.empty() && (word == Msg::now_only_if || word == Msg::now_unsafe))
     word = Msg::now_no_candidate;
-  if (advice.users_served == false && tone == Tone::between) tone = Tone::bad;
+  if (advice.users == outage::Served::no && tone == Tone::between) tone = Tone::bad;
   return {tone, {word, {advice.candidate}}, {}};
 }
 
 // Empty if there is nothing to add to the advice's own word.
 Text users_reason(const UsersState& users) {
-  if (users.why.empty() || users.why.id == Msg::users_no_service) return {};
+  if (users.why.empty() || users.reason == UsersReason::no_service) return {};
   return {users.are_harmed()   ? Msg::now_harmed
           : users.are_served() ? Msg::now_only_here
                                : Msg::now_unknown_because,
@@ -43,11 +43,12 @@ Text users_reason(const UsersState& users) {
 }
 
 Text users_sentence(const Situation& situation) {
-  const std::optional<bool> served = situation.advice.users_served;
-  if (Text reason = users_reason(situation.users); served != false && !reason.empty())
+  using outage::Served;
+  const Served served = situation.advice.users;
+  if (Text reason = users_reason(situation.users); served != Served::no && !reason.empty())
     return reason;
-  if (!served) return Msg::now_served_unknown;
-  if (*served) return Msg::now_served;
+  if (served == Served::unknown) return Msg::now_served_unknown;
+  if (served == Served::yes) return Msg::now_served;
   return situation.state.service_answers == true && !situation.state.is_in_maintenance &&
                  !situation.state.service_is_off_volume
              ? Msg::now_read_only_served

@@ -19,8 +19,8 @@ std::optional<bool> service_answers(const ClusterFacts& facts, const outage::Sta
   const UsersState users = facts.users();
   if (users.state == Users::cut_off) return false;
   if (users.are_served() || facts.service->sight().needs_login() ||
-      users.why.id == Msg::users_only_inside || users.state == Users::logins_fail ||
-      users.why.id == Msg::users_provider_unseen)
+      users.reason == UsersReason::only_inside || users.state == Users::logins_fail ||
+      users.reason == UsersReason::provider_unseen)
     return true;
   const Member* const primary = state.find(facts.primary());
   if (primary != nullptr && primary->service == outage::Service::stopped) return false;
@@ -39,9 +39,9 @@ std::optional<Presence> absence_of(const ClusterFacts& facts, const std::string&
 // The service may answer a read although DRBD or the volume takes no write.
 UsersState with_drbds_word(UsersState users, const outage::Advice& advice) {
   if (users.are_harmed() && users.state != Users::logins_fail) return users;
-  if (advice.users_served == false) return {Users::cut_off, Msg::users_no_writes};
-  if (users.are_served() && !advice.users_served)
-    return {Users::unknown, Msg::users_writes_unproven};
+  if (advice.users == outage::Served::no) return users_because(UsersReason::no_writes);
+  if (users.are_served() && advice.users == outage::Served::unknown)
+    return users_because(UsersReason::writes_unproven);
   return users;
 }
 
@@ -79,7 +79,7 @@ outage::State state_of(const ClusterFacts& facts) {
   const UsersState users = facts.users();
   state.is_in_maintenance = users.state == Users::maintenance;
   state.certificate_has_expired = users.state == Users::certificate_expired;
-  state.is_out_of_sight = users.why.id == Msg::users_nobody_answers;
+  state.is_out_of_sight = users.reason == UsersReason::nobody_answers;
   state.new_addresses = new_addresses(facts);
   for (const NodeFacts& host : facts.nodes) {
     if (state.find(host.node) == nullptr && absence_of(facts, host.node))

@@ -20,6 +20,8 @@ void night_run_fields(JsonFields& fields, NightRun& one) {
 void night_users_fields(JsonFields& fields, UsersState& users) {
   fields("state", users.state);
   message_field(fields, "why", users.why);
+  if (fields.input() != nullptr)
+    users.reason = users_named_in(users.why).value_or(UsersState()).reason;
 }
 
 void doubt_fields(JsonFields& fields, NightDoubt& doubt) {

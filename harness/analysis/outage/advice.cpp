@@ -52,22 +52,27 @@ bool lacks_quorum_unseen(const State& state, const Member& silent) {
          state.sighting_of(silent) == nullptr && std::ranges::all_of(state.members, is_known);
 }
 
-std::optional<bool> serves_users(const State& state, const Member& server) {
-  if (!server.is_up())
-    return lacks_quorum_unseen(state, server) ? std::nullopt : state.service_answers;
-  if (!takes_writes(server)) return false;
-  // The cluster file may not say where the volume is mounted.
-  return server.volume == Volume::unmounted ? std::nullopt : state.service_answers;
+Served by_the_service(const State& state) {
+  if (!state.service_answers.has_value()) return Served::unknown;
+  return *state.service_answers ? Served::yes : Served::no;
 }
 
-std::optional<bool> are_users_served(const State& state, const MemberList& servers) {
-  if (state.service_answers == false || state.service_is_off_volume) return false;
-  if (state.members.empty()) return state.service_answers;
-  if (servers.empty()) return false;
-  const std::optional<bool> first = serves_users(state, *servers.front());
+Served serves_users(const State& state, const Member& server) {
+  if (!server.is_up())
+    return lacks_quorum_unseen(state, server) ? Served::unknown : by_the_service(state);
+  if (!takes_writes(server)) return Served::no;
+  // The cluster file may not say where the volume is mounted.
+  return server.volume == Volume::unmounted ? Served::unknown : by_the_service(state);
+}
+
+Served are_users_served(const State& state, const MemberList& servers) {
+  if (state.service_answers == false || state.service_is_off_volume) return Served::no;
+  if (state.members.empty()) return by_the_service(state);
+  if (servers.empty()) return Served::no;
+  const Served first = serves_users(state, *servers.front());
   const bool all_agree = std::ranges::all_of(
       servers, [&](const Member* server) { return serves_users(state, *server) == first; });
-  return all_agree ? first : std::nullopt;
+  return all_agree ? first : Served::unknown;
 }
 
 // The members are not asked at the same moment, and DRBD needs some seconds to notice a loss.
@@ -78,7 +83,7 @@ bool note_change(const State& state, Advice& advice) {
       if (!is_told || !one.is_connected_to(other) || other.is_connected_to(one)) continue;
       advice.which = Case::changing;
       advice.reasons.push_back({Msg::now_changing, {one.node, other.node}});
-      if (advice.users_served != true && !contains(state.members, &Member::can_write, true)) {
+      if (advice.users != Served::yes && !contains(state.members, &Member::can_write, true)) {
         advice.promotion = Promotion::only_if;
         advice.candidate = one.has_copy ? one.node : "";
       }
@@ -120,21 +125,23 @@ void bring_users_back(const State& state, Advice& advice) {
 Advice decide(const State& state) {
   Advice advice;
   MemberList servers = possible_servers(state);
-  advice.users_served = are_users_served(state, servers);
+  advice.users = are_users_served(state, servers);
   // Where it is open whether users are served, a Primary that can write is left alone.
-  if (!advice.users_served)
+  if (advice.users == Served::unknown)
     std::erase_if(servers, [&state](const Member* one) {
       return one->is_up() ? !takes_writes(*one) : state.sighting_of(*one) == nullptr;
     });
   const bool is_unread = contains(state.members, &Member::presence, Presence::unread) &&
                          !contains(state.members, &Member::is_away, true);
-  if (advice.users_served.value_or(!servers.empty() || state.members.empty() || is_unread)) {
+  const bool may_be_served = !servers.empty() || state.members.empty() || is_unread;
+  if (advice.users == Served::yes || (advice.users == Served::unknown && may_be_served)) {
     if (!note_change(state, advice))
       keep_serving(state, servers.size() == 1 ? servers.front() : nullptr, advice);
     return advice;
   }
   bring_users_back(state, advice);
-  if (!advice.users_served) advice.reasons.insert(advice.reasons.begin(), Msg::now_try_upload);
+  if (advice.users == Served::unknown)
+    advice.reasons.insert(advice.reasons.begin(), Msg::now_try_upload);
   return advice;
 }
 
@@ -142,7 +149,7 @@ Advice decide(const State& state) {
 Advice decide_while_closed(State state) {
   state.service_answers = true;
   Advice advice = decide(state);
-  advice.users_served = false;
+  advice.users = Served::no;
   std::erase(advice.reasons, Text(Msg::now_try_upload));
   advice.reasons.insert(advice.reasons.begin(),
                         state.is_in_maintenance ? Msg::now_maintenance : Msg::now_expired);

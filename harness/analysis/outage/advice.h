@@ -126,9 +126,11 @@ struct Option {
   std::optional<std::int64_t> loses_after_s = {};  // if only later writes are at risk
 };
 
+enum class Served : std::uint8_t { unknown, no, yes };
+
 struct Advice {
   Case which = Case::healthy;
-  std::optional<bool> users_served;
+  Served users = Served::unknown;
   Promotion promotion = Promotion::not_needed;
   std::string candidate;  // for a promotion
   std::vector<Text> reasons;

@@ -21,7 +21,7 @@ class Redundancy {
     std::ranges::move(by_hand_, std::back_inserter(advice_.options));
     if (advice_.reasons.empty()) return;
     if (advice_.which == Case::healthy) advice_.which = Case::degraded;
-    if (serving_ != nullptr && !serving_->is_up() && advice_.users_served == true)
+    if (serving_ != nullptr && !serving_->is_up() && advice_.users == Served::yes)
       advice_.reasons.insert(advice_.reasons.begin(),
                              Text(Msg::now_serves_unseen, {serving_->node}));
   }
@@ -134,7 +134,8 @@ class Redundancy {
     release_others(state_, primary, actions);
     for (const Action& action : actions) say(Msg::now_former_primary, {action.node, primary.node});
     // Users may still reach the former one.
-    if (!actions.empty() && !advice_.users_served) actions.push_back({Act::serve, primary.node});
+    if (!actions.empty() && advice_.users == Served::unknown)
+      actions.push_back({Act::serve, primary.node});
     for (const Member* other : other_copies(state_, primary)) {
       if (!other->is_up() || other->is_connected_to(primary) || is_cut(primary, *other) ||
           !other->can_be_demoted ||

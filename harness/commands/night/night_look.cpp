@@ -23,8 +23,8 @@ bool may_be_a_hiccup(const LintReport& report) {
 }
 
 bool is_turned_away(const UsersState& users) {
-  return users.why.id == Msg::users_login_refused || users.why.id == Msg::end_turned_away ||
-         users.why.id == Msg::users_maybe_locked_out;
+  return users.reason == UsersReason::login_refused || users.reason == UsersReason::turned_away ||
+         users.reason == UsersReason::maybe_locked_out;
 }
 
 bool refuses_us(const NodeFacts& node) {
@@ -102,8 +102,8 @@ NotRun whose_trouble(const NightReport& night, const Cluster& cluster, const Wor
   if (std::ranges::any_of(now.nodes, night_look::refuses_us)) return NotRun::locked_out;
   // If no node answers, the network may be down, which says nothing about the cluster.
   const bool was_alone = now.unreachable().size() == cluster.nodes.size() ||
-                         seen.why.id == Msg::users_nobody_answers ||
-                         seen.why.id == Msg::users_link_was_down;
+                         seen.reason == UsersReason::nobody_answers ||
+                         seen.reason == UsersReason::link_was_down;
   return was_alone ? NotRun::unreachable : NotRun::unwell;
 }
 

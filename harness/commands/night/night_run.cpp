@@ -173,7 +173,7 @@ class NightInProgress {
   // The title is about the users as the tests have left them.
   void look_again() {
     // Services ban an address that keeps sending a refused password.
-    const bool was_refused = night_.users && night_.users->why.id == Msg::users_login_refused;
+    const bool was_refused = night_.users && night_.users->reason == UsersReason::login_refused;
     if (begun_ != SteadyTime() && !was_refused) look();
     if (stop_.stop_requested() && !night_.ended_by) end(NotRun::stopped, {});
     const ExitCode signal = exit_code_after_signals(ExitCode::pass);

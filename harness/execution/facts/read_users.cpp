@@ -3,7 +3,6 @@
 
 #include "harness/execution/faults/fault.h"
 #include "harness/foundation/core/hash.h"
-#include "harness/foundation/lang/messages.h"
 #include "probes/client_engine.h"
 #include "probes/service_request.h"
 #include "probes/upload_trial.h"
@@ -157,9 +156,8 @@ UsersSeen look_at_users(const NodeSet& nodes, const UserNeeds& needs, LookWhen w
   }
   if (asked) return {users_state(cluster, evidence), evidence.here.value_or(Sight())};
   const bool is_client = asked.error().code == Errc::unsupported;
-  return {
-      {Users::unknown,
-       {is_client ? Msg::end_client_broke : Msg::users_cannot_ask, {to_string(asked.error())}}}};
+  return {users_because(is_client ? UsersReason::client_broke : UsersReason::cannot_ask,
+                        {to_string(asked.error())})};
 }
 
 }  // namespace ernstfall

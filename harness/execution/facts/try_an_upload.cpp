@@ -40,14 +40,13 @@ class Check {
   Result<UsersState> run() {
     ERNSTFALL_TRY(const TriedUpload tried, try_repeatedly());
     if (tried.end == End::unreadable)
-      return UsersState{Users::uploads_fail,
-                        {Msg::uploads_unreadable,
-                         {duration_value(patience_), std::to_string(tried.last.status)}}};
+      return users_because(UsersReason::uploads_unreadable,
+                           {duration_value(patience_), std::to_string(tried.last.status)});
     if (!hides_uploads(tried.last)) remove_files();
     if (tried.end == End::readable) return UsersState{Users::served};
     if (hides_uploads(tried.last) || !page_answers())
       return fail(Errc::unreachable, "{}", in_words(tried));
-    return UsersState{Users::uploads_fail, {Msg::end_uploads_fail, {in_words(tried)}}};
+    return users_because(UsersReason::uploads_fail, {in_words(tried)});
   }
 
  private:
@@ -112,7 +111,7 @@ UsersState try_an_upload(const Cluster& cluster, const World& world, const std::
     ERNSTFALL_TRY(const auto http, world.http(RunClock{}));
     return upload_check::Check(cluster, *http, stop).run();
   }();
-  return found ? *found : UsersState{Users::unknown, {Msg::end_cannot_ask, {found.error().what}}};
+  return found ? *found : users_because(UsersReason::cannot_try, {found.error().what});
 }
 
 }  // namespace ernstfall

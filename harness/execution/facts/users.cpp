@@ -13,32 +13,44 @@ namespace {
 constexpr int kForbidden = 403;
 constexpr int kServerError = 500;
 
-constexpr std::pair<Msg, Users> kStateOfWhy[] = {
-    {Msg::users_turned_away, Users::only_this_machine},
-    {Msg::users_not_reached, Users::only_this_machine},
-    {Msg::users_locked_out, Users::only_this_machine},
-    {Msg::users_no_login_anywhere, Users::only_this_machine},
-    {Msg::rec_maintenance, Users::maintenance},
-    {Msg::users_expired, Users::certificate_expired},
-    {Msg::users_logins_fail, Users::logins_fail},
-    {Msg::end_uploads_fail, Users::uploads_fail},
-    {Msg::uploads_unreadable, Users::uploads_fail},
-    {Msg::end_health_fails, Users::cut_off},
-    {Msg::users_service_fails, Users::cut_off},
-    {Msg::users_no_writes, Users::cut_off},
-    {Msg::rec_off_volume, Users::cut_off},
-    {Msg::users_nobody_answers, Users::unknown},
-    {Msg::users_link_was_down, Users::unknown},
-    {Msg::users_login_refused, Users::unknown},
-    {Msg::users_only_inside, Users::unknown},
-    {Msg::users_maybe_locked_out, Users::unknown},
-    {Msg::users_cannot_ask, Users::unknown},
-    {Msg::users_provider_unseen, Users::unknown},
-    {Msg::users_writes_unproven, Users::unknown},
-    {Msg::users_no_service, Users::unknown},
-    {Msg::end_turned_away, Users::unknown},
-    {Msg::end_client_broke, Users::unknown},
-    {Msg::end_cannot_ask, Users::unknown}};
+using Reason = UsersReason;
+
+struct ReasonRow {
+  Reason reason;
+  Users state;
+  Msg why;
+};
+constexpr ReasonRow kReasons[] = {
+    {Reason::refused_here, Users::only_this_machine, Msg::users_turned_away},
+    {Reason::not_reached_from_here, Users::only_this_machine, Msg::users_not_reached},
+    {Reason::locked_out_of_node, Users::only_this_machine, Msg::users_locked_out},
+    {Reason::locked_out_of_all_nodes, Users::only_this_machine, Msg::users_no_login_anywhere},
+    {Reason::maintenance, Users::maintenance, Msg::rec_maintenance},
+    {Reason::certificate_expired, Users::certificate_expired, Msg::users_expired},
+    {Reason::logins_fail, Users::logins_fail, Msg::users_logins_fail},
+    {Reason::uploads_fail, Users::uploads_fail, Msg::end_uploads_fail},
+    {Reason::uploads_unreadable, Users::uploads_fail, Msg::uploads_unreadable},
+    {Reason::health_fails, Users::cut_off, Msg::end_health_fails},
+    {Reason::service_fails, Users::cut_off, Msg::users_service_fails},
+    {Reason::no_writes, Users::cut_off, Msg::users_no_writes},
+    {Reason::off_volume, Users::cut_off, Msg::rec_off_volume},
+    {Reason::nobody_answers, Users::unknown, Msg::users_nobody_answers},
+    {Reason::link_was_down, Users::unknown, Msg::users_link_was_down},
+    {Reason::login_refused, Users::unknown, Msg::users_login_refused},
+    {Reason::turned_away, Users::unknown, Msg::end_turned_away},
+    {Reason::maybe_locked_out, Users::unknown, Msg::users_maybe_locked_out},
+    {Reason::only_inside, Users::unknown, Msg::users_only_inside},
+    {Reason::cannot_ask, Users::unknown, Msg::users_cannot_ask},
+    {Reason::cannot_try, Users::unknown, Msg::end_cannot_ask},
+    {Reason::client_broke, Users::unknown, Msg::end_client_broke},
+    {Reason::provider_unseen, Users::unknown, Msg::users_provider_unseen},
+    {Reason::writes_unproven, Users::unknown, Msg::users_writes_unproven},
+    {Reason::no_service, Users::unknown, Msg::users_no_service}};
+
+UsersState also_seen_from(UsersState users, const Argv& nodes) {
+  if (!nodes.empty()) users.why = {Msg::users_also_from, {inner(users.why), join(nodes, ", ")}};
+  return users;
+}
 
 // Of a failure here that is in doubt.
 class Failure {
@@ -57,27 +69,27 @@ class Failure {
     }
   }
 
-  Text why() const {
+  UsersState users() const {
     for (const NodeSight& one : others_.sights)
-      if (one.sight.meaning == Meaning::maintenance) return Msg::rec_maintenance;
+      if (one.sight.meaning == Meaning::maintenance) return users_because(Reason::maintenance);
     // A ban of this machine does not explain an error that others get.
     if (worst_status_ >= kServerError) return harm();
     if (is_only_here())
-      return {here_.status > 0 ? Msg::users_turned_away : Msg::users_not_reached,
-              {flaw(), join(others_.served_nodes(), ", ")}};
+      return users_because(here_.status > 0 ? Reason::refused_here : Reason::not_reached_from_here,
+                           {flaw(), join(others_.served_nodes(), ", ")});
     if (is_served_inside() && failed_.empty() && !evidence_.follows_fault)
-      return {Msg::users_only_inside, {flaw(), join(inside_, ", ")}};
-    if (here_.meaning == Meaning::turned_away) return {Msg::end_turned_away, {flaw()}};
+      return users_because(Reason::only_inside, {flaw(), join(inside_, ", ")});
+    if (here_.meaning == Meaning::turned_away) return users_because(Reason::turned_away, {flaw()});
     if (others_.no_node_answers && !evidence_.has_node_off && may_be_ban())
-      return Msg::users_nobody_answers;
-    if (may_be_locked_out()) return {Msg::users_maybe_locked_out, {locked_out()}};
+      return users_because(Reason::nobody_answers);
+    if (may_be_locked_out()) return users_because(Reason::maybe_locked_out, {locked_out()});
     if (!evidence_.shut_primary.empty() && others_.sights.empty() && may_be_ban())
-      return {Msg::users_maybe_locked_out, {evidence_.shut_primary}};
+      return users_because(Reason::maybe_locked_out, {evidence_.shut_primary});
     // Nodes that refuse our key leave no second place to ask from.
     if (others_.silent.size() == cluster_.nodes.size() && !evidence_.has_node_off && may_be_ban())
-      return {Msg::users_maybe_locked_out, {join(others_.silent, ", ")}};
+      return users_because(Reason::maybe_locked_out, {join(others_.silent, ", ")});
     if (!is_failure(here_) && failed_.empty() && !evidence_.follows_fault)
-      return {Msg::users_cannot_ask, {flaw()}};
+      return users_because(Reason::cannot_ask, {flaw()});
     return harm();
   }
 
@@ -119,15 +131,14 @@ class Failure {
     return others_.locked_out.contains(entry_) && failed_.empty();
   }
 
-  Text harm() const {
+  UsersState harm() const {
     const Sight* seen = &here_;
     for (const NodeSight& one : others_.sights)
       if (here_.status < kServerError && one.sight.status >= kServerError) seen = &one.sight;
-    const Msg what = seen->asked == AskedFor::upload   ? Msg::end_uploads_fail
-                     : seen->asked == AskedFor::health ? Msg::end_health_fails
-                                                       : Msg::users_service_fails;
-    const Text text(what, {elide(seen->flaw, 120)});
-    return failed_.empty() ? text : Text(Msg::users_also_from, {inner(text), join(failed_, ", ")});
+    const Reason what = seen->asked == AskedFor::upload   ? Reason::uploads_fail
+                        : seen->asked == AskedFor::health ? Reason::health_fails
+                                                          : Reason::service_fails;
+    return also_seen_from(users_because(what, {elide(seen->flaw, 120)}), failed_);
   }
 
   const Cluster& cluster_;
@@ -140,26 +151,6 @@ class Failure {
   Argv failed_;
   int worst_status_ = 0;  // of those
 };
-
-// Empty: users are served, and so is this machine.
-Text why_of(const Cluster& cluster, const UsersEvidence& evidence) {
-  const SecondLook& others = evidence.others;
-  if (!evidence.here)
-    return others.no_node_answers && !evidence.has_node_off ? Msg::users_nobody_answers
-                                                            : Msg::users_no_service;
-  const Sight& here = *evidence.here;
-  if (here.is_in_doubt()) return Failure(cluster, evidence).why();
-  if (here.meaning == Meaning::maintenance) return Msg::rec_maintenance;
-  if (here.meaning == Meaning::certificate_expired) return Msg::users_expired;
-  if (here.is_unreadable) return {Msg::end_uploads_fail, {here.flaw}};
-  const UsersState logins = evidence.logins ? logins_state(*evidence.logins) : UsersState();
-  if (logins.are_harmed()) return logins.why;
-  if (here.is_refused_login()) return {Msg::users_login_refused, {std::to_string(here.status)}};
-  if (others.no_node_answers) return Msg::users_no_login_anywhere;
-  if (others.locked_out.empty()) return logins.why;
-  const auto& [node, peer] = *others.locked_out.begin();
-  return {Msg::users_locked_out, {node, peer}};
-}
 
 }  // namespace
 }  // namespace users_decision
@@ -198,30 +189,49 @@ UsersState logins_state(const LoginEvidence& evidence) {
     return {Users::served};
   const std::vector<TextValue> seen{provider.issuer, elide(provider.trouble, 120)};
   if (evidence.sights.empty() && provider.state == LoginProvider::State::silent)
-    return {Users::unknown, {Msg::users_provider_unseen, seen}};
-  const Text why(Msg::users_logins_fail, seen);
-  const std::string nodes = join(pluck(evidence.sights, &NodeSight::node), ", ");
-  return {Users::logins_fail,
-          nodes.empty() ? why : Text(Msg::users_also_from, {inner(why), nodes})};
+    return users_because(UsersReason::provider_unseen, seen);
+  return users_decision::also_seen_from(users_because(UsersReason::logins_fail, seen),
+                                        pluck(evidence.sights, &NodeSight::node));
 }
 
 UsersState users_state(const Cluster& cluster, const UsersEvidence& evidence) {
-  const Text why = users_decision::why_of(cluster, evidence);
-  if (why.empty()) return {Users::served};
-  return {users_named_in(why).value_or(UsersState()).state, why};
+  using users_decision::Reason;
+  const SecondLook& others = evidence.others;
+  if (!evidence.here)
+    return users_because(others.no_node_answers && !evidence.has_node_off ? Reason::nobody_answers
+                                                                          : Reason::no_service);
+  const Sight& here = *evidence.here;
+  if (here.is_in_doubt()) return users_decision::Failure(cluster, evidence).users();
+  if (here.meaning == Meaning::maintenance) return users_because(Reason::maintenance);
+  if (here.meaning == Meaning::certificate_expired)
+    return users_because(Reason::certificate_expired);
+  if (here.is_unreadable) return users_because(Reason::uploads_fail, {here.flaw});
+  UsersState logins = evidence.logins ? logins_state(*evidence.logins) : UsersState{Users::served};
+  if (logins.are_harmed()) return logins;
+  if (here.is_refused_login())
+    return users_because(Reason::login_refused, {std::to_string(here.status)});
+  if (others.no_node_answers) return users_because(Reason::locked_out_of_all_nodes);
+  if (others.locked_out.empty()) return logins;
+  const auto& [node, peer] = *others.locked_out.begin();
+  return users_because(Reason::locked_out_of_node, {node, peer});
+}
+
+UsersState users_because(UsersReason reason, std::vector<TextValue> seen) {
+  for (const auto& row : users_decision::kReasons)
+    if (row.reason == reason) return {row.state, {row.why, std::move(seen)}, reason};
+  return {};
 }
 
 std::optional<UsersState> users_named_in(const Text& text) {
-  for (const auto& [why, state] : users_decision::kStateOfWhy)
-    if (text.id == why) return UsersState{state, text};
+  for (const auto& row : users_decision::kReasons)
+    if (row.why == text.id) return UsersState{row.state, text, row.reason};
   for (const Text& part : text.parts())
     if (auto named = users_named_in(part)) return named;
   return std::nullopt;
 }
 
 bool hides_the_service(const Text& text) {
-  const std::optional<UsersState> named = users_named_in(text);
-  return named && !named->are_harmed();
+  return users_named_in(text).value_or(UsersState()).is_hidden();
 }
 
 }  // namespace ernstfall

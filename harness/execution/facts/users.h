@@ -31,19 +31,56 @@ constexpr auto enum_names(Users /*users*/) {
                     "cut-off"};
 }
 
+// What shows that state. Each reason belongs to one state, and has one sentence.
+enum class UsersReason : std::uint8_t {
+  none,  // users are served, or nobody has looked
+  // Users::only_this_machine
+  refused_here,
+  not_reached_from_here,
+  locked_out_of_node,
+  locked_out_of_all_nodes,
+  // Users are harmed.
+  maintenance,
+  certificate_expired,
+  logins_fail,
+  uploads_fail,
+  uploads_unreadable,
+  health_fails,
+  service_fails,
+  no_writes,
+  off_volume,
+  // Users::unknown
+  nobody_answers,  // neither the service nor any node
+  link_was_down,   // this machine's, a moment ago
+  login_refused,
+  turned_away,  // by a ban or a rate limit, and no node shows that others are served
+  maybe_locked_out,
+  only_inside,  // only nodes are served, perhaps not by the users' way
+  cannot_ask,   // the request cannot leave this machine
+  cannot_try,   // the test user's upload cannot be made
+  client_broke,
+  provider_unseen,
+  writes_unproven,
+  no_service,
+};
+
 struct UsersState {
   Users state = Users::unknown;
-  Text why = {};  // what was seen, and from where; empty if users are served
+  Text why = {};  // for people: what was seen, and from where; empty if users are served
+  UsersReason reason = UsersReason::none;
 
   bool are_served() const { return state == Users::served || state == Users::only_this_machine; }
   // Users cannot do what they came for. Unknown is neither this nor are_served().
   bool are_harmed() const { return state >= Users::maintenance; }
+  // This machine cannot see the service, which shows no harm to users.
+  bool is_hidden() const { return reason != UsersReason::none && !are_harmed(); }
 };
 
-// Each `why` belongs to one state, so an error or the reason why a run ended keeps the state that it
-// quotes. None: the text says nothing of users.
+// The state and the sentence that belong to `reason`. `seen` fills the sentence.
+UsersState users_because(UsersReason reason, std::vector<TextValue> seen = {});
+
+// The reverse, for an error or a stored text that quotes a `why`. None: it says nothing of users.
 std::optional<UsersState> users_named_in(const Text& text);
-// Whether the text says that this machine cannot see the service, which shows no harm to users.
-bool hides_the_service(const Text& text);
+bool hides_the_service(const Text& text);  // by UsersState::is_hidden()
 
 }  // namespace ernstfall

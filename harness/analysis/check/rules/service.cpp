@@ -61,8 +61,8 @@ void judge_durable_uploads(const NodeFacts& host, Look& look) {
 // What fails only here, or with this machine's link, is no finding about the service.
 bool is_hidden(const ServiceFacts& service, Look& look) {
   const UsersState users = look.facts.users();
-  const bool hidden = service.sight().is_in_doubt() && hides_the_service(users.why) &&
-                      users.why.id != Msg::users_cannot_ask;
+  const bool hidden =
+      service.sight().is_in_doubt() && users.is_hidden() && users.reason != UsersReason::cannot_ask;
   if (hidden) look.unknown(users.why.english());
   return hidden;
 }

@@ -126,7 +126,7 @@ TEST_F(RealOutage, WhatOnlyThisMachineCannotAskIsNoOutage) {
   for (const Errc code : {Errc::host_key, Errc::io, Errc::busy}) {
     world.service().page = fail(code, "no answer here");
     EXPECT_EQ(verdict(now()), "healthy not-needed");
-    EXPECT_EQ(now().advice.users_served, std::nullopt);
+    EXPECT_EQ(now().advice.users, outage::Served::unknown);
   }
   EXPECT_EQ(verdict(without_prod()), "failover safe");
 }
@@ -137,7 +137,7 @@ TEST_F(RealOutage, NeitherMaintenanceNorAnExpiredCertificateGetsARestart) {
     world.service().meaning = meaning;
     const Situation seen = now();
     EXPECT_EQ(verdict(seen), std::string(expected) + " not-needed");
-    EXPECT_EQ(seen.advice.users_served, false);
+    EXPECT_EQ(seen.advice.users, outage::Served::no);
     EXPECT_THAT(seen.procedures, IsEmpty());
   }
   EXPECT_EQ(verdict(without_prod()), "failover safe") << "a dead Primary is still named";
@@ -332,10 +332,10 @@ TEST_F(RealOutage, TheFirstBrokenHopGetsTheSmallestFix) {
 TEST_F(RealOutage, AnAbortedJournalCountsUntilTheNextMount) {
   world.service().page = 200;
   tell("prod", "log\n60.1 prod kernel: Aborting journal on device drbd0-8.");
-  EXPECT_EQ(now().advice.users_served, false);
+  EXPECT_EQ(now().advice.users, outage::Served::no);
   EXPECT_EQ(now().users.state, Users::cut_off);
   plant("prod", "== log\n", "== log\n90.1 prod kernel: EXT4-fs (drbd0): mounted filesystem\n");
-  EXPECT_EQ(now().advice.users_served, true);
+  EXPECT_EQ(now().advice.users, outage::Served::yes);
 }
 
 TEST_F(RealOutage, TheForecastKnowsWhichNodeHasTheOnlyCopy) {

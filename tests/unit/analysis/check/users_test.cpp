@@ -45,10 +45,23 @@ Users state_of(const UsersEvidence& evidence, const Cluster& cluster = three_nod
   EXPECT_EQ(users.why.empty(), users.state == Users::served);
   const Text stored = message_at(put_message("why", labelled("run", users.why), {}), "why");
   EXPECT_EQ(users_named_in(stored).value_or(UsersState{Users::served}).state, users.state);
+  EXPECT_EQ(users_named_in(stored).value_or(UsersState()).reason, users.reason);
   return users.state;
 }
 Users state_of(const Sight& here, std::vector<NodeSight> sights) {
   return state_of({here, {std::move(sights), kEntry}});
+}
+
+TEST(UsersState, EachReasonHasItsOwnSentenceAndComesBackFromIt) {
+  for (int number = 1; number <= static_cast<int>(UsersReason::no_service); ++number) {
+    const auto reason = static_cast<UsersReason>(number);
+    const UsersState users = users_because(reason, {"this", "that"});
+    EXPECT_EQ(users.reason, reason) << number;
+    EXPECT_NE(users.state, Users::served) << number;
+    EXPECT_NE(users.is_hidden(), users.are_harmed()) << number;
+    EXPECT_EQ(users_named_in(users.why).value_or(UsersState()).reason, reason) << number;
+  }
+  EXPECT_FALSE(UsersState().is_hidden());
 }
 
 TEST(UsersState, AFailureIsAnOutageUnlessANodeIsServed) {

@@ -67,17 +67,17 @@ class Judge {
       return one.presence == Presence::unread || may_write_in_the_dark(state_, one) ||
              (is_writer(one) && (one.volume == Volume::writable || one.volume == Volume::unknown));
     });
-    expect(advice_.users_served != true || (may_take_writes && state_.service_answers == true),
+    expect(advice_.users != Served::yes || (may_take_writes && state_.service_answers == true),
            "users are called served without a volume that takes writes");
     expect(advice_.which == Case::healthy || !advice_.reasons.empty(), "there is no reason");
     for (const Option& option : advice_.options) {
-      if (advice_.users_served == true) leaves_users_served(option);
+      if (advice_.users == Served::yes) leaves_users_served(option);
       follow(option);
       keeps_split_copies_apart(option);
       keeps_returning_copies_apart(option);
     }
-    if (advice_.users_served == false && advice_.which != Case::changing) leads_forward();
-    if (advice_.users_served == true && advice_.which == Case::healthy) is_redundant();
+    if (advice_.users == Served::no && advice_.which != Case::changing) leads_forward();
+    if (advice_.users == Served::yes && advice_.which == Case::healthy) is_redundant();
     return broken_;
   }
 

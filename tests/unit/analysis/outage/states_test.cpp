@@ -147,7 +147,7 @@ TEST(Promises, CatchBadAdvice) {
   set_link(split.members[0], split.members[1], Connection::connecting);
   give_past(split.members[0], Past::together);
   give_past(split.members[1], Past::went_on_alone);
-  const auto broken_by = [&split](bool served, std::vector<Action> actions) {
+  const auto broken_by = [&split](Served served, std::vector<Action> actions) {
     return join(
         broken_promises(
             split,
@@ -155,18 +155,19 @@ TEST(Promises, CatchBadAdvice) {
         "; ");
   };
   using testing::HasSubstr;
-  EXPECT_THAT(broken_by(true, {{Act::discard, "mirror", "prod"}}), HasSubstr("without a warning"));
-  EXPECT_THAT(broken_by(true, {{Act::switch_off, "mirror"}}), HasSubstr("stops a node"));
-  EXPECT_THAT(broken_by(false, {{Act::force, "prod"}}), HasSubstr("beside another Primary"));
-  EXPECT_THAT(broken_by(false, {{Act::release, "mirror"}, {Act::force, "prod"}}),
+  EXPECT_THAT(broken_by(Served::yes, {{Act::discard, "mirror", "prod"}}),
+              HasSubstr("without a warning"));
+  EXPECT_THAT(broken_by(Served::yes, {{Act::switch_off, "mirror"}}), HasSubstr("stops a node"));
+  EXPECT_THAT(broken_by(Served::no, {{Act::force, "prod"}}), HasSubstr("beside another Primary"));
+  EXPECT_THAT(broken_by(Served::no, {{Act::release, "mirror"}, {Act::force, "prod"}}),
               HasSubstr("the older copy"));
 }
 
 // Each of these went wrong on DRBD 9 with a tiebreaker.
 TEST(Promises, CatchBadAdviceUnderAQuorum) {
   const auto broken_by = [](const State& state, Case which, std::vector<Action> actions) {
-    const Advice advice{which, true,    Promotion::not_needed,
-                        "",    {"why"}, {{"do", std::move(actions)}}};
+    const Advice advice{which, Served::yes, Promotion::not_needed,
+                        "",    {"why"},     {{"do", std::move(actions)}}};
     return join(broken_promises(state, advice), "; ");
   };
   using testing::HasSubstr;
