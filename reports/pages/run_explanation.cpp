@@ -34,7 +34,10 @@ void add_aftermath(const RunReport& report, Section& section) {
     alarm({Msg::alarm_pending, {report.pending}});
   else if (!report.journal_problem.empty())
     alarm(sentences({Msg::alarm_broken, {inner(report.journal_problem)}}, Msg::alarm_finish));
-  if (!report.aborted.empty()) alarm({Msg::alarm_early, {inner(report.aborted)}});
+  if (!report.aborted.empty() && !report.spoiled.quotes(report.aborted))
+    alarm({Msg::alarm_early, {inner(report.aborted)}});
+  if (!aftermath.overdue_order.empty() && !report.why.quotes(aftermath.overdue_order))
+    alarm({Msg::alarm_overdue_order, {inner(aftermath.overdue_order)}});
   if (aftermath.files_at_risk) add_files_at_risk(*aftermath.files_at_risk, section);
   if (const auto took_ns = aftermath.protection_took_ns)
     section.parts.emplace_back(Paragraph{{Msg::run_protected, {DurationValue{to_ms(*took_ns)}}}});

@@ -65,7 +65,7 @@ void journal_append(benchmark::State& state) {
   auto journal = Journal::open(folder.path());
   int id = 0;
   for (auto _ : state)
-    if (!journal->record("applying", {{"id", ++id}})) return state.SkipWithError("no record");
+    if (!journal->record(Record::applying, {{"id", ++id}})) return state.SkipWithError("no record");
 }
 BENCHMARK(journal_append)->UseRealTime()->Unit(benchmark::kMicrosecond);
 

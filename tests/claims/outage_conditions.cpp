@@ -164,6 +164,11 @@ void add_origins(Conditions& table) {
   table.add({"followed_own_load"}, [](C c, O o) {
     return o.lead().first_ended >= c.seen.inspection() || c.scenario.has_user_load();
   });
+  table.add({"followed_node_lost"}, [](C c, O o) {
+    return std::ranges::any_of(c.seen.events("run.node-lost"), [&o](const Event* loss) {
+      return nlohmann::json::parse(loss->text).value("after_ns", kNever) <= o.began_by;
+    });
+  });
   table.add({"followed_nothing"}, [](C c, O o) { return o.began_after <= c.seen.effect(); });
 }
 

@@ -75,6 +75,33 @@ bool has_booted_then(C claim) {
   });
 }
 
+// The history does not say to which step a fault belongs, so any two may show it.
+template <typename Relation>
+Condition some_faults(Relation holds) {
+  return [holds](C c) {
+    return std::ranges::any_of(c.seen.faults, [&](const SeenFault& one) {
+      return std::ranges::any_of(c.seen.faults, [&](const SeenFault& other) {
+        return &one != &other && holds(c, one, other);
+      });
+    });
+  };
+}
+
+void add_mishaps(Conditions& table) {
+  table.add({"why_spoiled"},
+            [](C c) { return c.seen.has("run.node-lost") || c.scenario.faults.size() > 1; });
+  table.add({"spoiled_overlap"}, some_faults([](C, const SeenFault& one, const SeenFault& other) {
+              return one.undo <= other.applied;
+            }));
+  table.add({"spoiled_time"}, some_faults([](C c, const SeenFault& one, const SeenFault& other) {
+              constexpr double kTimeToConfirmMs = 2000;
+              return std::abs(to_ms(other.effect - one.effect) - c.ms(1)) < kTimeToConfirmMs;
+            }));
+  for (const char* name :
+       {"end_real_failure", "end_node_restarted", "end_node_is_off", "end_node_is_silent"})
+    table.add({name}, [name](C c) { return c.seen.has("run.", name); });
+}
+
 void add_course(Conditions& table) {
   const auto is_unconfirmed = [](C c) {
     return c.seen.faults.empty() || !std::ranges::all_of(c.seen.faults, &SeenFault::is_confirmed);
@@ -101,8 +128,9 @@ void add_course(Conditions& table) {
   table.add({"run_changed", "run_nothing"}, needs("run.residue"));
   table.add({"limit_docker"}, [](C c) { return !c.seen.has("drbd."); });
   // These are read from the journal, and not from the history.
-  table.add_without_claim(
-      {"alarm_pending", "alarm_broken", "alarm_finish", "run_accepted_residue"});
+  table.add_without_claim({"alarm_pending", "alarm_broken", "alarm_finish", "run_accepted_residue",
+                           "alarm_overdue_order", "end_order_unanswered", "end_late_cut",
+                           "end_late_cut_exposed"});
   // These say that something is not known.
   table.add_without_claim({"unknown", "not_seen", "why_unknown", "why_blind", "why_not_judged",
                            "rto_no_probe", "rto_no_good_before", "rto_never_good",
@@ -115,6 +143,7 @@ void add_course(Conditions& table) {
 
 void add_run_conditions(Conditions& table) {
   add_latency_and_alarms(table);
+  add_mishaps(table);
   add_course(table);
 }
 

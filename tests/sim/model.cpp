@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "harness/foundation/core/lists.h"
@@ -15,6 +16,8 @@ constexpr Nanos kTick = 100ms;
 constexpr Nanos kConnectIntervalMax = 10s;
 constexpr std::int64_t kLineKibPerSecond = 2000;
 constexpr Nanos kResyncOfAWrite = 2ms;
+constexpr std::string_view kByUser =
+    "USER";  // as a method; the service's mock is not bothered with it
 
 // What each job gets of `time`. More than two hashes do not fit into memory, and slow everything.
 Nanos share_of(const Machine& machine, Nanos time) {
@@ -80,14 +83,35 @@ void Model::step() {
       bad_since_.erase(machine);
     publish(*machine);
   }
-  const Machine* const serving = server();
+  Machine* const serving = server();
   const bool served =
       serving != nullptr && passes(load, nullptr, "443") && !writes_hang() && !is_full(*serving);
   const bool was_served = outages.empty() || outages.back().until != SteadyTime::max();
   if (served != was_served) note(served ? "users are served" : "users are cut off");
   if (served && !was_served) outages.back().until = steady_now();
   if (!served && was_served) outages.push_back({steady_now()});
+  if (served && steady_now() >= next_user_file_) store_user_file(*serving);
   last_step_ = steady_now();
+}
+
+void Model::store_user_file(Machine& machine) {
+  next_user_file_ = steady_now() + 1s;
+  user_files.push_back(fmt::format("/srv/cloud/user/{}", user_files.size()));
+  machine.page_cache.emplace_back(
+      steady_now(),
+      std::make_shared<Write>(Write{std::string(kByUser), user_files.back(), {}, {}}));
+  step_machine(machine);
+}
+
+std::vector<std::string> Model::user_files_missing_on(const Machine& machine) const {
+  const Machine& peer = &machine == &prod ? mirror : prod;
+  std::set<std::string> kept;
+  for (const auto& write : (machine.disk == "UpToDate" ? machine : peer).written)
+    kept.insert(write->target);
+  for (const auto& [at, write] : machine.page_cache) kept.insert(write->target);
+  std::vector<std::string> missing = user_files;
+  std::erase_if(missing, [&kept](const std::string& file) { return kept.contains(file); });
+  return missing;
 }
 
 void Model::step_machine(Machine& machine) {
@@ -104,6 +128,8 @@ void Model::step_machine(Machine& machine) {
     machine.marks.clear();  // a dead-man that survives a reboot fires at boot
   }
   if (!machine.up) return;
+  if (traits.boot_wait && steady_now() > machine.up_at + *traits.boot_wait)
+    machine.promotes_at_connect = false;
   for (auto& [token, mark] : machine.marks) {
     if (mark.lasts && steady_now() >= mark.applied_at + *mark.lasts) end_drop(machine, mark);
     if (steady_now() < mark.fires_at) continue;
@@ -111,7 +137,8 @@ void Model::step_machine(Machine& machine) {
     undo(machine, mark);
   }
   std::erase_if(machine.marks, [](const auto& one) { return steady_now() >= one.second.fires_at; });
-  if (!connected_ || line_works()) write_back(machine, steady_now() - traits.writeback);
+  const Nanos cached = steady_now() < machine.flushes_until ? 0s : traits.writeback;
+  if (!connected_ || line_works()) write_back(machine, steady_now() - cached);
 }
 
 void Model::end_drop(const Machine& machine, Mark& mark) {
@@ -188,13 +215,19 @@ void Model::write_back(Machine& machine, SteadyTime older_than) {
   }
 }
 
-void Model::power(Machine& machine, bool on) {
+void Model::power(Machine& machine, bool on, Cut::By by) {
   if (std::exchange(machine.on, on) == on) return;
   if (on) {
     ++machine.boots;
     machine.up_at = steady_now() + traits.boot;
+    for (Cut& cut : cuts)
+      if (cut.machine == &machine && !cut.on_at) cut.on_at = steady_now();
     return;
   }
+  Cut& cut = cuts.emplace_back(Cut{&machine, by});
+  cut.was_flushing = steady_now() < std::exchange(machine.flushes_until, {});
+  for (const auto& [at, write] : machine.page_cache)
+    if (write->method == kByUser) cut.dropped.push_back(write->target);
   machine.crashed_as_primary = machine.crashed_as_primary || machine.primary;
   machine.up = machine.primary = machine.mounted = machine.stands_alone = false;
   machine.serves_from.reset();
@@ -226,7 +259,7 @@ std::string Model::mount(Machine& machine) {
   if (std::exchange(machine.mounted, true)) return "already mounted";
   machine.files = std::make_unique<mocks::FakeWebdav>();
   for (const auto& write : (machine.disk == "UpToDate" ? machine : peer_of(machine)).written)
-    machine.files->answer(*write);
+    if (write->method != kByUser) machine.files->answer(*write);
   return {};
 }
 

@@ -46,6 +46,7 @@ struct Traits {
   enum class Resync { harmless, slows_writes, stops_writes };
   Resync resync = Resync::harmless;
   std::optional<Nanos> restart_after = {};  // of a killed service, by systemd
+  std::optional<Nanos> boot_wait = {};      // then the boot gives up its peer, and promotes nobody
 };
 
 using Write = mocks::HttpServer::Received;
@@ -80,6 +81,7 @@ struct Machine {
   bool runs_backup = false;  // a neighbour's timer job
   bool has_curl = true;
   bool locks_harness_out = false;  // of SSH, which its peers still reach
+  SteadyTime flushes_until = {};   // all the time, by a unit of ours
 
   bool primary = false;
   std::string disk = "UpToDate";
@@ -112,6 +114,17 @@ class Model {
     SteadyTime until = SteadyTime::max();
   };
 
+  // A loss of power, and what it took from the user.
+  struct Cut {
+    enum class By : std::uint8_t { order, late_order, failure };
+    const Machine* machine;
+    By by;
+    SteadyTime at = steady_now();
+    std::optional<SteadyTime> on_at = {};
+    bool was_flushing = false;
+    std::vector<std::string> dropped = {};  // of `user_files`
+  };
+
   explicit Model(Traits its_traits);
 
   Machine& node(std::string_view name_or_address);
@@ -120,7 +133,11 @@ class Model {
   void step();
   void note(const std::string& what);
 
-  void power(Machine& machine, bool on);
+  void power(Machine& machine, bool on, Cut::By by = Cut::By::failure);
+  // From now on, somebody who knows nothing of the test stores a file every second.
+  void let_user_work() { next_user_file_ = steady_now(); }
+  // Those of `user_files` that the machine's volume does not have.
+  std::vector<std::string> user_files_missing_on(const Machine& machine) const;
   // These return what the program would print on failure; nothing if it succeeds.
   std::string promote(Machine& machine, bool force);
   std::string demote(Machine& machine);
@@ -131,6 +148,7 @@ class Model {
   void write_back(Machine& machine, SteadyTime older_than);
   // What a neighbour may do: a whole resync onto the Secondary, which takes `lasts`.
   void invalidate_standby(Nanos lasts);
+  void add_unshared_writes(Nanos resync_takes) { resync_left_ += resync_takes; }
   // Whether packets to `port` pass; `b` is nullptr for users.
   bool passes(const Machine& a, const Machine* b, std::string_view port) const;
   // Waits as long as the request would. None: no answer ever comes.
@@ -167,10 +185,13 @@ class Model {
   std::vector<Outage> outages;                   // a slow service's warm-up is not included
   int most_logins_in_warm_up = 0;                // at the same time
   bool had_two_primaries = false;
+  std::vector<std::string> user_files;  // acknowledged
+  std::vector<Cut> cuts;
   std::vector<std::string> trace;
 
  private:
   void step_machine(Machine& machine);
+  void store_user_file(Machine& machine);
   // False: the service ended meanwhile.
   bool work_on(Machine& machine, const Write& request);
   void end_drop(const Machine& machine, Mark& mark);
@@ -195,6 +216,7 @@ class Model {
   SteadyTime last_step_ = steady_now();
   SteadyTime last_primary_ = steady_now();
   SteadyTime connects_at_ = {};
+  SteadyTime next_user_file_ = SteadyTime::max();
   Nanos resync_left_ = {};  // at the line's rate
   bool is_resync_paced_ = false;
   std::map<const Machine*, SteadyTime> bad_since_;

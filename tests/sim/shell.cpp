@@ -46,6 +46,8 @@ ExecResult state(Model& model, const Machine& machine, const std::string& depth)
                         model.traits.peer_timeout / 100ms);
   text += "== failed-units\n== units\n== unit-list\n";
   if (machine.serves_from) text += "cloud.service loaded active running\n";
+  if (steady_now() < machine.flushes_until)
+    text += "ernstfall-flush.service loaded active running\n";
   if (machine.runs_backup) text += "backup.service loaded active running\n";
   text += "== jobs\ntimer backup.service\n== marks\n";
   if (!machine.marks.empty()) text += "/run/ernstfall\n";
@@ -79,11 +81,43 @@ ExecResult apply(Machine& machine, const std::string& token, const std::string& 
   return says(fmt::format("ernstfall-{} begun {}\n", token, clock_ns(machine)));
 }
 
-ExecResult flush(Model& model, Machine& machine, const std::string& step) {
+// The steps of harness/execution/run/protection/flush.sh.
+ExecResult flush(Model& model, Machine& machine, const std::string& step, const Argv& args) {
   if (step == "secure_writes") pass(1s);
+  if (step == "end_flushing") machine.flushes_until = {};
+  if (step == "keep_flushing")
+    machine.flushes_until = steady_now() + std::chrono::seconds(std::stoi(args.front()));
   model.write_back(machine, SteadyTime::max());
-  const bool is_alone = step == "secure_writes" && machine.primary && !model.is_redundant();
+  const bool proves = step == "secure_writes" || step == "try_flush";
+  const bool is_alone = proves && machine.primary && !model.is_redundant();
   return fails_if(is_alone ? "no standby is connected and UpToDate" : "");
+}
+
+// The model does not know when a file was changed, so the user's last one stands for them.
+ExecResult changed_files(const Model& model, const Machine& machine, const std::string& mount) {
+  if (!machine.mounted) return fails_if("nothing is mounted at " + mount);
+  Argv words{std::to_string(clock_ns(machine) / kNsPerSecond), mount};
+  if (!model.user_files.empty()) words.push_back(model.user_files.back());
+  return says(join(words, std::string(1, '\0')));
+}
+
+// What `check` needs to give its advice in an outage.
+ExecResult host_facts(const Machine& machine) {
+  return says(fmt::format(
+      "== mounts\n{}== fstab\n== on-drbd\n== boot-flaws\n== stopped-service\n{}== end\n",
+      machine.mounted ? "/dev/drbd0 /srv/cloud ext4 rw\n" : "",
+      machine.serves_from ? "" : "cloud.service\n"));
+}
+
+ExecResult drbd_facts(const Model& model, const Machine& machine) {
+  constexpr int kShared = 0x10;
+  const int own = kShared + (&machine == &model.prod ? 2 : 4);
+  return says(fmt::format(
+      "== version\nversion: 8.4.11\n== events2\n{}== generations\n{:016X}:{:016X}:{:016X}:{:016X}\n"
+      "== boot-wait\n{}== config\nresource r0 {{ net {{ protocol C; }} }}\n"
+      "== modules\n== boot-service\ndisabled\n== end\n",
+      events_now(model.drbd_objects(machine), ""), machine.has_new_data ? own : kShared,
+      machine.has_new_data ? kShared : 0, 0, 0, machine.promotes_at_connect ? "70\n" : ""));
 }
 
 // The steps of harness/execution/faults/node.sh and of the dead-man.
@@ -95,8 +129,9 @@ ExecResult fault_step(Model& model, Machine& machine, const Argv& order, Argv ar
   }
   const std::string token = args.front();
   args.erase(args.begin());
-  if (step == "flush_all" || step == "secure_writes") return flush(model, machine, step);
-  if (step == "changed_files") return says(fmt::format("{}", clock_ns(machine) / kNsPerSecond));
+  if (step.find("flush") != std::string::npos || step == "secure_writes")
+    return flush(model, machine, step, args);
+  if (step == "changed_files") return changed_files(model, machine, args.front());
   if (step == "apply") return apply(machine, token, order.back(), std::move(args));
   if (step == "arm") {
     const Nanos after = std::chrono::seconds(std::stoi(args[0]));
@@ -168,6 +203,15 @@ ExecResult runbook_step(Model& model, Machine& machine, const Argv& argv) {
   if (line.starts_with("drbdadm primary"))
     return fails_if(model.promote(machine, contains(argv, "--force")));
   if (line.starts_with("drbdadm secondary")) return fails_if(model.demote(machine));
+  if (line.starts_with("drbdadm outdate")) {
+    machine.disk = "Outdated";
+    return says("");
+  }
+  if (starts_with_any(line, {"drbdadm connect", "drbdadm disconnect"})) {
+    machine.stands_alone = line.starts_with("drbdadm disconnect");
+    machine.promotes_at_connect = machine.promotes_at_connect && !machine.stands_alone;
+    return says("");
+  }
   if (line.starts_with("findmnt")) return {machine.mounted ? 0 : 1, "", "", ""};
   if (line.starts_with("mount")) return fails_if(model.mount(machine));
   if (line.starts_with("umount")) return fails_if(model.unmount(machine));
@@ -205,12 +249,8 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   if (order == "resources")
     return says(fmt::format("== system-mounts\n/\n== system-0\n100 {} 5 15 0 0 0\n== end\n",
                             machine.root_free_percent));
-  // `check` finds out only that the node will boot.
-  if (order == "host") return says("== mounts\n== fstab\n== on-drbd\n== boot-flaws\n== end\n");
-  if (order == "drbd")
-    return says(
-        "== config\nresource r0 { net { protocol C; } }\n"
-        "== modules\n== boot-service\ndisabled\n== end\n");
+  if (order == "host") return host_facts(machine);
+  if (order == "drbd") return drbd_facts(model, machine);
   if (contains(Argv{"entry", "settings", "k8s", "timeouts", "journals"}, order))
     return says("== end\n");
   if (!command.stdin_text.empty())

@@ -9,6 +9,7 @@
 #include <fstream>
 #include <iostream>
 
+#include "harness/commands/check/first_aid.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/units.h"
@@ -139,6 +140,7 @@ std::optional<RunReport> Simulation::run(const Scenario& scenario) {
   std::optional<RunReport> report;
   RunOptions options{.world = &world, .runs_root = runs};
   options.on_emergency = world.owner();
+  options.advise = ask_for_first_aid;
   as_harness([&] {
     const auto outcome = run_scenario(cluster, scenario, options, *this, stop_source.get_token());
     if (outcome)
@@ -156,12 +158,13 @@ Result<HealReport> Simulation::heal(const std::filesystem::path& run_folder,
       run_folder,
       {.say = [this](std::string_view text) { world.model.note("heal: " + std::string(text)); },
        .accept = accept,
-       .world = &world},
+       .world = &world,
+       .advise = ask_for_first_aid},
       {});
 }
 
 void Simulation::wait_for_keepers() const {
-  while (world.keepers_at_work + world.late_orders > 0) pass(1s);
+  while (world.keepers_at_work + world.late_orders + nodes_away_ > 0) pass(1s);
 }
 
 void Simulation::at(std::string phase, Nanos after, std::function<void()> event) {
@@ -171,6 +174,14 @@ void Simulation::at(std::string phase, Nanos after, std::function<void()> event)
       Scheduler::get().wait(&phases, SteadyTime::max());
     if (sleep_until(Deadline::after(after), over)) event();
   });
+}
+
+void Simulation::at_order(int number, std::function<void()> event) {
+  world.on_order = [this, number, own = std::move(event), earlier = world.on_order](
+                       const Machine& machine, const std::string& order) mutable {
+    earlier(machine, order);
+    if (--number == 0) events_.start([own](const std::stop_token& /*over*/) { own(); });
+  };
 }
 
 void Simulation::phase(std::string_view name, std::string_view text) {
@@ -183,6 +194,20 @@ void Simulation::stop() {
   model.note("the user stops the harness");
   stopped_at = steady_now();
   stop_source.request_stop();
+}
+
+void Simulation::lose(Machine& machine, Nanos lasts) {
+  if (!machine.on) return;
+  model.note(fmt::format("{} fails for {}", machine.name, format_duration(lasts)));
+  model.power(machine, false);
+  model.step();
+  ++nodes_away_;
+  Scheduler::get().start_in(Scheduler::kOutside, [this, &machine, lasts, boots = machine.boots] {
+    pass(lasts);
+    if (machine.boots == boots) model.power(machine, true);
+    while (!machine.up) pass(1s);
+    --nodes_away_;
+  });
 }
 
 void Simulation::pause(Nanos time) {

@@ -39,9 +39,13 @@ class Simulation : private Progress {
   void wait_for_keepers() const;
   // Calls `event` once, so long after that phase of run() has begun.
   void at(std::string phase, Nanos after, std::function<void()> event);
+  // Calls `event` once, as the harness sends its order with that number to a node or power control.
+  void at_order(int number, std::function<void()> event);
   void stop();
   void kill();
   void pause(Nanos time);
+  // A real failure, after which somebody switches the node on.
+  void lose(Machine& machine, Nanos lasts);
   // Zeroes the middle of the journal's line with that number, counted round.
   void damage_journal(std::size_t line);
   // Nothing can be written any more, except into space that was reserved.
@@ -71,6 +75,7 @@ class Simulation : private Progress {
   void watch(const LiveBoard*) override {}
 
   std::optional<Scheduler::Process> harness_;
+  int nodes_away_ = 0;
   Threads events_;
 };
 

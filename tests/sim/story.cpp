@@ -20,10 +20,20 @@ const char* some_phase(const Scenario& scenario) {
                  "settle", "verify", "collect"});
 }
 
+// The orders of a run are its steps, however close they lie in time.
+void at_any_moment(Simulation& simulation, const Scenario& scenario, std::function<void()> event) {
+  constexpr std::uint64_t kOrdersOfARun = 200;
+  if (one_in(2))
+    simulation.at(some_phase(scenario), some_moment(), std::move(event));
+  else
+    simulation.at_order(static_cast<int>(1 + (random_bits() % kOrdersOfARun)), std::move(event));
+}
+
 void plan_power_trouble(Simulation& simulation) {
   Mishaps& mishaps = simulation.world.mishaps;
   if (one_in(8)) mishaps.failing_power_ons = one_of({1, 3, 20});
-  if (one_in(12)) mishaps.power_off_late_by = between(20s, one_of<Nanos>({90s, 20min}));
+  // A slow order is within its time, and a late one is not.
+  if (one_in(5)) mishaps.power_off_late_by = between(1s, one_of<Nanos>({55s, 55s, 3min, 20min}));
   mishaps.power_hangs = one_in(2);
   if (one_in(8))
     simulation.at(one_of({"inject", "hold", "undo"}), some_moment(), [&] {
@@ -56,6 +66,7 @@ Traits random_traits() {
   if (one_in(5)) traits.takeover_after = between(5s, 40s);
   traits.starts_at_boot = !one_in(8);
   traits.ingress_waits = one_in(2);
+  if (one_in(2)) traits.boot_wait = between(30s, 3min);
   if (one_in(3) && traits.crash_resync < 1min)
     traits.resync = one_of({Traits::Resync::slows_writes, Traits::Resync::stops_writes});
   if (one_in(15)) traits.slow = SlowService{.hash = between(100ms, 400ms)};
@@ -112,8 +123,13 @@ void plan_mishaps(Simulation& simulation, const Scenario& scenario) {
       mishaps.line_down_from = steady_now();
       mishaps.line_down_until = steady_now() + between(3s, 3min);
     });
-  if (one_in(3)) simulation.at(some_phase(scenario), some_moment(), [&] { simulation.stop(); });
-  if (one_in(4)) simulation.at(some_phase(scenario), some_moment(), [&] { simulation.kill(); });
+  if (one_in(3)) at_any_moment(simulation, scenario, [&] { simulation.stop(); });
+  if (one_in(4)) at_any_moment(simulation, scenario, [&] { simulation.kill(); });
+  if (one_in(5))
+    at_any_moment(simulation, scenario, [&] {
+      simulation.lose(simulation.model.node(one_of({"prod", "mirror", "mirror", "load"})),
+                      between(1s, one_of<Nanos>({1min, 10min})));
+    });
   plan_power_trouble(simulation);
   plan_trouble_at_home(simulation, scenario);
 }

@@ -1,6 +1,8 @@
 // world: SSH, power controls, HTTP, pings and the keeper.
 #include "tests/sim/world.h"
 
+#include "harness/commands/check/first_aid.h"
+#include "harness/execution/inject/power.h"
 #include "harness/execution/run/recovery/heal.h"
 #include "tests/mocks/sim_http.h"
 #include "tests/sim/shell.h"
@@ -165,6 +167,7 @@ class SimSwitch final : public PowerSwitch {
     ERNSTFALL_CHECK(answers(deadline, stop));
     if (on && world_.mishaps.failing_power_ons > 0) {
       --world_.mishaps.failing_power_ons;
+      world_.has_refused_power = true;
       return fail(Errc::io, "the power command failed");
     }
     const Nanos late = on ? 0s : std::exchange(world_.mishaps.power_off_late_by, 0s);
@@ -179,13 +182,14 @@ class SimSwitch final : public PowerSwitch {
 
  private:
   static void obey(const SimWorld& world, Machine& machine, bool on, Nanos late) {
-    if (late == 0s) return world.model.power(machine, on);
+    if (late == 0s) return world.model.power(machine, on, Model::Cut::By::order);
     ++world.late_orders;
-    world.had_late_order = true;
     Scheduler::get().start_in(Scheduler::kOutside, [&world, &machine, late] {
       pass(late);
       world.model.note("the order to switch off arrives");
-      world.model.power(machine, false);
+      const bool is_in_time = late < kPowerOrderMax;
+      world.model.power(machine, false,
+                        is_in_time ? Model::Cut::By::order : Model::Cut::By::late_order);
       world.model.step();
       --world.late_orders;
     });
@@ -286,11 +290,9 @@ Result<std::unique_ptr<Keeper>> SimWorld::keeper(const std::filesystem::path&,
   ERNSTFALL_CHECK(write_file_atomic(run_folder / "heartbeat", ""));
   ++keepers_at_work;
   Scheduler::get().start_in(Scheduler::kOutside, [this, run_folder, timeout] {
-    (void)keep(run_folder, timeout, [&] {
-      return heal_as_keeper(
-          run_folder, *this,
-          [this](std::string_view text) { model.note("keeper: " + std::string(text)); }, owner());
-    });
+    const auto say = [this](std::string_view text) { model.note("keeper: " + std::string(text)); };
+    (void)keep_run(run_folder, timeout,
+                   {.say = say, .world = this, .tell = owner(), .advise = ask_for_first_aid});
     --keepers_at_work;
   });
   pass(1ms);  // it arms itself
@@ -298,9 +300,11 @@ Result<std::unique_ptr<Keeper>> SimWorld::keeper(const std::filesystem::path&,
 }
 
 TellOwner SimWorld::owner() const {
-  return [this](const Text& why, const std::filesystem::path& /*run_folder*/) {
+  return [this](const OwnerNews& news, const std::filesystem::path& /*run_folder*/) {
     if (!line_is_up()) return false;
-    told.push_back(why.empty() ? "served again" : why.english());
+    const Text all = sentences(news.what, news.aid.to_do);
+    told.push_back(all.empty() ? "served again" : all.english());
+    news_told.push_back(news.kind);
     model.note("the owner is told: " + told.back());
     return true;
   };

@@ -35,7 +35,7 @@ class SimWorld final : public World {
   Result<std::unique_ptr<Power>> power(const Node& node, double time_scale) const override;
   Result<std::unique_ptr<HttpEngine>> http(const RunClock& clock) const override;
   Result<std::unique_ptr<ReachEngine>> reach(const RunClock& clock) const override;
-  // The real keep() and heal_run(), in a process of their own.
+  // The real keep_run(), in a process of its own.
   Result<std::unique_ptr<Keeper>> keeper(const std::filesystem::path& program,
                                          const std::filesystem::path& run_folder, Nanos timeout,
                                          double time_scale) const override;
@@ -53,9 +53,10 @@ class SimWorld final : public World {
   std::function<mocks::HttpServer::Answer(const Write&)> phone;
   mutable std::vector<std::string> acknowledged;  // the URLs of uploads, as the harness was told
   mutable int keepers_at_work = 0;
-  mutable bool had_late_order = false;
+  mutable bool has_refused_power = false;
   mutable int late_orders = 0;            // on their way
   mutable std::vector<std::string> told;  // to the owner
+  mutable std::vector<OwnerNews::Kind> news_told;
 };
 
 }  // namespace ernstfall::sim

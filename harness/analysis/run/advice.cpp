@@ -17,7 +17,7 @@ namespace ernstfall {
 namespace {
 
 std::string victim_of(const RunReport& report) {
-  return report.faults.empty() ? "the node" : report.faults.front().node;
+  return report.faults.empty() ? "the node" : main_fault(report.faults).node;
 }
 
 bool held_the_data(const RunReport& report, const Cluster& cluster) {
@@ -29,7 +29,7 @@ bool held_the_data(const RunReport& report, const Cluster& cluster) {
 bool outvoted(const RunReport& report, const Cluster& cluster) {
   const bool waits = report.storage.refusing.empty() &&
                      report.worst_ended_outage().recovered_by == RecoveredBy::undo;
-  return !report.faults.empty() && report.faults.front().traits.has(FaultTrait::quorum_lost) &&
+  return !report.faults.empty() && main_fault(report.faults).traits.has(FaultTrait::quorum_lost) &&
          !waits && held_the_data(report, cluster) && !survivor_of(report, cluster).empty();
 }
 
@@ -105,7 +105,7 @@ bool reads_failed_too(const RunReport& report) {
 
 // What an owner can do about a fault that leaves the node up.
 void suggest_for_area(RunReport& report, const Cluster& cluster) {
-  const FaultResult& fault = report.faults.front();
+  const FaultResult& fault = main_fault(report.faults);
   const std::string area = fault.fault.substr(0, fault.fault.find('.'));
   const Text second_way =
       labelled(Msg::next_way, cluster.has_second_ingress() ? Text(Msg::next_second_unused)
@@ -128,7 +128,7 @@ void suggest_for_area(RunReport& report, const Cluster& cluster) {
 bool followed_another_fault(const RunReport& report) {
   const TimeNs followed_at = report.worst_ended_outage().followed_at;
   return std::ranges::any_of(report.faults, [&](const FaultResult& fault) {
-    return fault.fault != report.faults.front().fault && fault.effect_at &&
+    return fault.fault != main_fault(report.faults).fault && fault.effect_at &&
            *fault.effect_at <= followed_at;
   });
 }
@@ -172,6 +172,8 @@ void suggest_for_losses(RunReport& report, const Cluster& cluster, bool protocol
 // Only the first obstacle is named, because it causes the later ones.
 Text way_to_a_verdict(const RunReport& report, const RunFacts& facts) {
   if (!facts.baseline_ok.value_or(true)) return Msg::next_get_healthy;
+  if (!facts.lost_nodes.empty()) return Msg::next_after_lost_node;
+  if (!report.spoiled.empty()) return Msg::next_keep_time;
   if (was_blind_in_fault(report)) return Msg::next_see_better;
   for (const FaultResult& fault : report.faults)
     if (fault.outcome == FaultOutcome::not_seen)
@@ -188,7 +190,7 @@ Text way_to_a_verdict(const RunReport& report, const RunFacts& facts) {
 }  // namespace
 
 Text victim_text(const RunReport& report) {
-  return report.faults.empty() ? Text(Msg::the_node) : Text(report.faults.front().node);
+  return report.faults.empty() ? Text(Msg::the_node) : Text(main_fault(report.faults).node);
 }
 
 std::string survivor_of(const RunReport& report, const Cluster& cluster) {
@@ -204,7 +206,7 @@ std::string survivor_of(const RunReport& report, const Cluster& cluster) {
 }
 
 bool takes_node_away(const RunReport& report) {
-  return !report.faults.empty() && report.faults.front().node_fate != NodeFate::stays;
+  return !report.faults.empty() && main_fault(report.faults).node_fate != NodeFate::stays;
 }
 bool promotion_helps(const RunReport& report, const Cluster& cluster) {
   return takes_node_away(report) && held_the_data(report, cluster) &&
@@ -255,7 +257,7 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
       report.next_steps.push_back(Msg::next_find_promoter);
     return;
   }
-  if (report.verdict == RunVerdict::inconclusive) {
+  if (report.verdict == RunVerdict::inconclusive || !report.spoiled.empty()) {
     report.next_steps.push_back(way_to_a_verdict(report, facts));
     report.steps_seek_verdict = true;
     return;

@@ -86,18 +86,19 @@ RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const
   if (input.journal_dirty || std::ranges::any_of(report.faults, &FaultResult::dirty))
     return RunVerdict::dirty;
   // Whatever the scenario allows, the service has to come back when the fault is gone.
-  if (!facts.was_taken_over &&
+  if (!facts.was_taken_over && facts.lost_nodes.empty() &&
       (!facts.aftermath.repairs.empty() || !facts.aftermath.emergency.empty()))
     return RunVerdict::violated;
-  const bool valid = facts.baseline_ok.value_or(true) &&
-                     (!input.scenario.touches_anything() || facts.all_confirmed());
-  const bool can_fail = valid || (facts.baseline_ok.value_or(true) && facts.is_confirmed_so_far());
+  const bool is_as_written = facts.baseline_ok.value_or(true) && report.spoiled.empty();
+  const bool valid = is_as_written && (!input.scenario.touches_anything() || facts.all_confirmed());
+  const bool can_fail = valid || (is_as_written && facts.is_confirmed_so_far());
   bool unknown =
       !valid || facts.aborted.has_value() || report.history_truncated || report.checks.empty();
   for (const CheckResult& check : report.checks) {
     const CheckType* const type = find_check(check.name);
     const bool needs_no_fault =
-        type != nullptr && (type->invariant != Invariant::none || !type->needs_fault);
+        type != nullptr &&
+        (type->invariant != Invariant::none || (!type->needs_fault && facts.lost_nodes.empty()));
     if (check.verdict == Verdict::fail && (can_fail || needs_no_fault)) return RunVerdict::violated;
     unknown = unknown || check.verdict != Verdict::pass;
   }
@@ -242,6 +243,7 @@ RunReport assemble(const AssembleInput& input) {
   for (const FaultFacts& fault : facts.faults)
     report.faults.push_back({fault, outcome_of(fault), reset_during(fault, run.journal)});
   report.start_skews = start_skews(facts);
+  report.spoiled = why_spoiled(run);
   report.series = facts.series;
   report.rates = facts.rates;
   report.aftermath = facts.aftermath;

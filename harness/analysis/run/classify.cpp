@@ -17,19 +17,13 @@ constexpr std::array kFurtherRules{std::pair{&kUndisturbed, Msg::reason_undistur
                                    std::pair{&kRecovers, Msg::reason_recovers},
                                    std::pair{&kOnVolume, Msg::reason_on_volume}};
 
-// What a second copy is there for.
-constexpr FaultTraits kFailures{
-    FaultTrait::node_dies,    FaultTrait::node_restarts, FaultTrait::node_isolated,
-    FaultTrait::node_hangs,   FaultTrait::link_cut,      FaultTrait::disk_fails,
-    FaultTrait::process_dies, FaultTrait::process_hangs, FaultTrait::pods_deleted,
-    FaultTrait::peer_told,    FaultTrait::quorum_lost,   FaultTrait::unit_restarted};
-
 Verdict holds_if(bool condition) {
   return condition ? Verdict::pass : Verdict::fail;
 }
 
 CheckResult fault_is_proven(const RunReport& report, const RunFacts& facts) {
   if (report.faults.empty()) return unknown_because(Msg::reason_no_fault);
+  if (!report.spoiled.empty()) return unknown_because(report.spoiled);
   const FaultResult& fault = report.faults.front();
   const bool baseline_ok = facts.baseline_ok.value_or(true);
   // A later fault of the scenario was refused: what the earlier ones showed is not the whole answer.
@@ -130,7 +124,9 @@ void classify(RunReport& report, const RunFacts& facts) {
 }
 
 void unclassify_strain(RunReport& report) {
-  const auto is_failure = [](const FaultResult& fault) { return fault.traits.has_any(kFailures); };
+  const auto is_failure = [](const FaultResult& fault) {
+    return fault.traits.has_any(kFailureTraits);
+  };
   const auto is_loss = [](const ClassReason& reason) {
     return reason.rule.id == Msg::reason_nothing_lost && reason.verdict == Verdict::fail;
   };

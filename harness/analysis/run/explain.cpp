@@ -130,6 +130,8 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
     return {facts.baseline_why.id == Msg::end_client_broke ? Msg::why_unknown : Msg::why_not_well,
             {inner(facts.baseline_why)}};
   if (facts.was_taken_over) return {Msg::why_unknown, {inner(Msg::end_taken_over)}};
+  if (!report.spoiled.empty())
+    return sentences({Msg::why_spoiled, {inner(report.spoiled)}}, files_story(report));
   if (facts.faults.empty()) return Msg::why_no_fault;
   if (report.soak) return sentences(soak_story(report), open_questions(report));
   if (report.faults.front().problem.id == Msg::rec_may_have_ended) return Msg::why_ended_early;

@@ -40,6 +40,7 @@ NameTable<OutageOrigin> enum_names(OutageOrigin) {
       {OutageOrigin::resync, "resync", Msg::followed_resync},
       {OutageOrigin::failback, "failback", Msg::followed_failback},
       {OutageOrigin::own_load, "own-load", Msg::followed_own_load},
+      {OutageOrigin::node_lost, "node-lost", Msg::followed_node_lost},
       {OutageOrigin::nothing, "nothing", Msg::followed_nothing}};
   return kNames;
 }

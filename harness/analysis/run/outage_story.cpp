@@ -118,7 +118,7 @@ Text until_the_undo(const RunReport& report, const RunFacts& facts, const Cluste
   const DurationValue waited{rto.until_undo_ms.value_or(0)};
   // The standby may have taken over long before a later fault.
   const bool is_of_later_step = std::ranges::any_of(facts.faults, [&](const FaultFacts& fault) {
-    return fault.step != facts.faults.front().step && fault.effect_at == rto.followed_at;
+    return fault.step != main_fault(facts.faults).step && fault.effect_at == rto.followed_at;
   });
   if (is_of_later_step || !promotion_helps(report, cluster))
     return {Msg::why_not_back_within, {waited}};

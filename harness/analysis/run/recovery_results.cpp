@@ -19,12 +19,12 @@ constexpr std::size_t kMostOutagesWithPhases = 40;
 std::optional<Bounds> redundancy_in(const RecoverySteps& recovery, const RunFacts& facts,
                                     bool is_whole) {
   const FoundStep* found = find_by(recovery.boundaries, &FoundStep::step, &step::kRedundant);
-  if (found == nullptr) return std::nullopt;
+  if (found == nullptr || !facts.lost_nodes.empty()) return std::nullopt;
   const std::optional<Milestone>& boundary = found->milestone;
   if (!boundary)
     return found->gap.id == Msg::gap_redundancy_kept && is_whole ? std::optional(Bounds{0, 0})
                                                                  : std::nullopt;
-  const TimeNs effect = *facts.effect_at();
+  const TimeNs effect = *facts.main_effect_at();
   Bounds restored{to_ms(boundary->lower - effect), to_ms(boundary->upper - effect)};
   // Neither a repair nor the undo of a fault that has ended by itself brings a copy back.
   RunFacts undos;

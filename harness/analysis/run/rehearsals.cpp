@@ -51,6 +51,7 @@ void take_rehearsals(RunReport& report, const CheckContext& run, const AssembleI
       if (!step.advice.empty()) add_once(report.next_steps, step.advice);
   }
   add_other_causes(report);
+  report.why = clauses(report.spoiled, report.why);
 }
 
 }  // namespace ernstfall

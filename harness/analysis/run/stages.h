@@ -35,4 +35,7 @@ void take_rehearsals(RunReport& report, const CheckContext& run, const AssembleI
 // Sets `predicted_outage_ms` and `predicted_by`, from the slowest hop of the user's path.
 void predict_failover(RehearsalResult& rehearsal, const AssembleInput& input);
 
+// A node was lost beside the faults, or these missed their times. Empty: neither happened.
+Text why_spoiled(const CheckContext& run);
+
 }  // namespace ernstfall

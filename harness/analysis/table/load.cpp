@@ -33,6 +33,18 @@ Text owed_text(const JournalState& journal) {
   return all;
 }
 
+// The order may arrive after the history has ended. Users were protected from no such cut.
+void take_overdue_order(Aftermath& aftermath, const JournalState& journal) {
+  if (!journal.late_cut && !journal.is_watched()) return;
+  aftermath.protection_took_ns.reset();
+  aftermath.overdue_order =
+      journal.late_cut ? late_cut_text(*journal.late_cut) : Text(Msg::end_order_unanswered);
+  if (journal.late_cut && journal.late_cut->files) {
+    const FilesAtRisk& files = *journal.late_cut->files;
+    aftermath.files_at_risk = {files.count, files.first, files.problem};
+  }
+}
+
 // The newest other run of `scenario` on `cluster` that is next to this one and has a result.
 std::optional<RunSummary> sibling_of(const fs::path& run_folder, const std::string& scenario,
                                      const std::string& cluster) {
@@ -89,6 +101,7 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
   if (journal.is_pending())
     std::erase_if(run.report.next_steps,
                   [](const Text& step) { return step.id == Msg::next_redundancy; });
+  take_overdue_order(run.report.aftermath, journal);
   run.report.accepted_residue = journal.accepted;
   if (const std::string version = text_of(meta, "program_version"); !version.empty())
     run.report.versions.emplace("ernstfall", version);

@@ -77,7 +77,7 @@ void took(const Scenario& scenario, Msg what, Nanos time, CheckResult& result) {
 
 void judge_time(const CheckContext& context, CheckResult& result) {
   const RunFacts& facts = context.facts;
-  if (!facts.redundancy_at || !facts.effect_at()) {
+  if (!facts.redundancy_at || !facts.effect_at() || !facts.lost_nodes.empty()) {
     if (result.verdict == Verdict::pass && context.scenario.expect.redundancy_max)
       result.add(unknown_because(Msg::conv_time_unknown));
     return;
@@ -92,7 +92,8 @@ void judge_time(const CheckContext& context, CheckResult& result) {
     if (result.verdict == Verdict::pass) result.message = clauses(result.message, Msg::conv_kept);
     return;
   }
-  took(context.scenario, Msg::conv_time, Nanos(*facts.redundancy_at - *facts.effect_at()), result);
+  took(context.scenario, Msg::conv_time, Nanos(*facts.redundancy_at - *facts.main_effect_at()),
+       result);
 }
 
 // Why a connection was given up, in DRBD's own words.

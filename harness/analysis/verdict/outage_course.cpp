@@ -53,6 +53,19 @@ bool began_after_undo(const Outage& outage, const FaultFacts& fault) {
   return undo_at <= outage.began_by && outage.began_after >= fault.confirmed_at.value_or(undo_at);
 }
 
+// Only the span in which the node went down is known, so a fault that is in effect comes first.
+bool follows_lost_node(const Outage& outage, const RunFacts& facts) {
+  const auto may_explain = [&outage](const FaultFacts& fault) {
+    return !fault.traits.has(FaultTrait::rehearsal) && fault.intended_at <= outage.began_by &&
+           fault.undo_begin_at.value_or(kForever) >= outage.began_after;
+  };
+  const auto covers = [&outage](const LostNode& lost) {
+    return lost.after <= outage.began_by && outage.began_after <= lost.by;
+  };
+  return std::ranges::any_of(facts.lost_nodes, covers) &&
+         std::ranges::none_of(facts.faults, may_explain);
+}
+
 bool operator_was_at_work(const RunFacts& facts, TimeNs after, TimeNs before, bool restore) {
   return std::ranges::any_of(facts.operator_steps, [&](const OperatorFacts& step) {
     return step.restore == restore && step.begin <= before && step.end.value_or(before) >= after;
@@ -80,6 +93,8 @@ void OutageCourses::take_origin(OutageFigures& figures, const Outage& outage) {
     figures.followed_at = at;
   };
   figures.is_judged = !after_recovery(outage, facts_);
+  if (follows_lost_node(outage, facts_))
+    return follows(OutageOrigin::node_lost, outage.began_after);
   if (const auto inspects = facts_.judged_until(); inspects && outage.began_by >= *inspects)
     return follows(OutageOrigin::own_load, *inspects);
   if (!figures.is_judged)

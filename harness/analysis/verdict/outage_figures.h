@@ -29,8 +29,16 @@ inline constexpr Nanos kClientsWait = std::chrono::seconds(60);
 enum class RealClients : std::uint8_t { unknown, wait, may_give_up, get_error };
 
 // What happened last before the outage began. `own_load`: Ernstfall was inspecting the nodes,
-// reading files back, or loading the service without a fault.
-enum class OutageOrigin : std::uint8_t { nothing, fault, undo, resync, failback, own_load };
+// reading files back, or loading the service without a fault. `node_lost`: see kinds::kNodeLost.
+enum class OutageOrigin : std::uint8_t {
+  nothing,
+  fault,
+  undo,
+  resync,
+  failback,
+  own_load,
+  node_lost
+};
 
 // What ended the outage, from the least help to the most. `undo`: the service came back only after
 // the fault was undone. `repair`: not even then, but after the cluster file's repair steps.

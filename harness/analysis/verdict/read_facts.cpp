@@ -197,6 +197,9 @@ void take_run(RunFacts& facts, const Event& event, const Json& json) {
     facts.cuts_on_copy.push_back(cut_on_copy_of(json));
   } else if (event.kind == kinds::kDiscarded) {
     facts.protection_hid_loss = true;
+  } else if (event.kind == kinds::kNodeLost) {
+    facts.lost_nodes.push_back(
+        {json_integer_at(json, {"after_ns"}).value_or(0), event.at, message_at(json, "what")});
   } else if (event.kind == kinds::kEvidenceKept) {
     facts.evidence_folder = json_text_at(json, {"folder"});
   } else if (event.kind == kinds::kRedundancy) {

@@ -17,6 +17,11 @@ std::optional<TimeNs> RunFacts::effect_at() const {
   return earliest;
 }
 
+std::optional<TimeNs> RunFacts::main_effect_at() const {
+  if (faults.empty() || &main_fault(faults) == &faults.front()) return effect_at();
+  return main_fault(faults).effect_at;
+}
+
 bool RunFacts::all_confirmed() const {
   bool any = false;
   for (const FaultFacts& fault : faults) {

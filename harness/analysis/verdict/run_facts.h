@@ -119,6 +119,7 @@ struct Aftermath {
     Text problem;
   };
   std::optional<FilesAtRisk> files_at_risk;
+  Text overdue_order;  // to cut the power: it has arrived, or still may; from the journal
 };
 void json_fields(JsonFields& fields, Aftermath::Note& note);
 
@@ -150,6 +151,13 @@ struct SeriesFacts {
 };
 void json_fields(JsonFields& fields, SeriesFacts::Timeout& timeout);
 
+// See kinds::kNodeLost.
+struct LostNode {
+  TimeNs after = 0;
+  TimeNs by = 0;
+  Text what;
+};
+
 struct BootsFact {
   TimeNs at = 0;
   std::map<std::string, std::string> ids;  // by node; one that was silent is missing
@@ -166,6 +174,7 @@ struct RunFacts {
   bool protection_hid_loss = false;  // see kinds::kDiscarded
   SeriesFacts series;
   std::vector<BootsFact> boots;
+  std::vector<LostNode> lost_nodes;
   std::optional<Survival> survival;  // none: the scenario does not ask for it
   std::map<std::string, std::string> versions;
   std::map<std::string, std::string> settings;  // of units and Kubernetes: kinds::kSettings
@@ -192,6 +201,8 @@ struct RunFacts {
   // When the first fault took effect; before a confirmation, the moment it was intended. nullopt:
   // nothing was injected.
   std::optional<TimeNs> effect_at() const;
+  // When the fault took effect from which the recovery counts; see main_fault().
+  std::optional<TimeNs> main_effect_at() const;
   // At least one fault, and each was seen to take effect and not found to have ended early.
   bool all_confirmed() const;
   // The same for the first step, and no later one is known to have missed: what the run showed
@@ -209,6 +220,16 @@ struct RunFacts {
   // back.
   std::optional<TimeNs> judged_until() const;
 };
+
+// The fault that a report is about: the first, unless that only strains the cluster while a later one
+// is a failure, as with a power cut behind a throttled link. `faults` is not empty.
+template <typename Fault>
+const Fault& main_fault(const std::vector<Fault>& faults) {
+  for (const Fault& fault : faults)
+    if (fault.traits.has_any(kFailureTraits) && (fault.effect_at || &fault == &faults.front()))
+      return fault;
+  return faults.front();
+}
 
 // One entry per step with at least two targets, in order.
 std::vector<StartSkew> start_skews(const RunFacts& facts);

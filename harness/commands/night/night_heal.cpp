@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include "harness/commands/check/first_aid.h"
 #include "harness/commands/night/night_tell.h"
 #include "harness/execution/inject/journal.h"
 #include "harness/execution/run/guards/guards.h"
@@ -26,10 +27,11 @@ void heal(const fs::path& run, const Cluster& cluster, const NightSettings& sett
       .todays_cluster = &cluster,
       .world = settings.world,
       .tell =
-          [&](const Text& why, const fs::path& folder) {
+          [&](const OwnerNews& news, const fs::path& folder) {
             return Messenger(cluster, settings.output.language, *settings.world)
-                .tell_emergency(folder, why);
-          }};
+                .tell_emergency(folder, news);
+          },
+      .advise = ask_for_first_aid};
   const JournalState owed = read_journal(run).value_or(JournalState());
   if (owed.is_pending() && !check_window_now(cluster)) return;
   fmt::print(stderr, "-- finishing {}\n", run.string());

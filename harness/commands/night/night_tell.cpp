@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "harness/analysis/night/tell.h"
+#include "harness/commands/night/emergency_message.h"
 #include "harness/commands/night/outbox.h"
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/lists.h"
@@ -176,29 +177,35 @@ void Messenger::tell_failure(const Error& why, NightReport night) const {
   tell_end(night, nullptr);
 }
 
-bool Messenger::tell_emergency(const std::filesystem::path& run_folder, const Text& why) const {
+bool Messenger::tell_emergency(const std::filesystem::path& run_folder,
+                               const OwnerNews& news) const {
+  const bool is_over = news.kind == OwnerNews::Kind::served_again;
+  const EmergencyMessage message = emergency_message(news, cluster_, run_folder);
   Notice notice;
-  notice.event = why.empty() ? NotifyConfig::Event::good : NotifyConfig::Event::dirty;
-  notice.exit_code = static_cast<int>(why.empty() ? ExitCode::pass : ExitCode::dirty);
+  notice.event = is_over ? NotifyConfig::Event::good : NotifyConfig::Event::dirty;
+  notice.exit_code = static_cast<int>(is_over ? ExitCode::pass : ExitCode::dirty);
   notice.cluster = cluster_.name;
   notice.from = notice.until = wall_now();
   notice.night = run_folder.filename().string();
-  const std::string heal = "ernstfall heal " + shell_quote_word(run_folder.string());
-  const Text text = why.empty()
-                        ? Text(Msg::notice_served_again_text, {notice.night})
-                        : Text(Msg::notice_emergency_text, {notice.night, inner(why), heal});
-  notice.title = say(
-      language_, {why.empty() ? Msg::notice_served_again : Msg::notice_emergency, {cluster_.name}});
-  notice.text = say(language_, text) + "\n";
+  notice.title = say(language_, message.title);
+  for (const Text& line : message.lines) notice.text += say(language_, line) + "\n";
   const Letters letters = to_all_who_want(NotifyConfig::Event::dirty, notice);
-  return send(letters, false).size() < letters.size();
+  const Argv missed = send(letters, false);
+  // Nobody sends this news a second time, so the next message has to carry it.
+  if (news.kind == OwnerNews::Kind::files_at_risk && !missed.empty())
+    change_outbox(cluster_.source, [&](Outbox& outbox) {
+      for (const std::string& name : missed)
+        outbox.keep({name, format_utc(notice.from), say(language_, news.what)});
+    });
+  return missed.size() < letters.size();
 }
 
 TellOwner owner_of_run(const std::filesystem::path& run_folder) {
-  const std::string file = read_journal(run_folder).value_or(JournalState()).cluster_file;
+  const JournalState run = read_journal(run_folder).value_or(JournalState());
   // The file is read now, because it may be gone or half edited when it is needed.
-  return [cluster = recipients_of(file)](const Text& why, const std::filesystem::path& folder) {
-    return Messenger(cluster, Language::english).tell_emergency(folder, why);
+  return [cluster = recipients_of(run.cluster_file), language = run.language](
+             const OwnerNews& news, const std::filesystem::path& folder) {
+    return Messenger(cluster, language).tell_emergency(folder, news);
   };
 }
 

@@ -26,9 +26,8 @@ class Messenger {
   void tell_later(NightReport night) const;
   // A nightly run has ended for a reason of its own machine or files. `night` is what it has so far.
   void tell_failure(const Error& why, NightReport night = {}) const;
-  // Users are not served, or with an empty `why`, served again. For any run, at once; it goes to
-  // those who want `dirty`. False: nobody was reached.
-  bool tell_emergency(const std::filesystem::path& run_folder, const Text& why) const;
+  // For any run, at once; it goes to those who want `dirty`. False: nobody was reached.
+  bool tell_emergency(const std::filesystem::path& run_folder, const OwnerNews& news) const;
 
  private:
   using Letters = std::vector<std::pair<std::size_t, Notice>>;  // by the recipient's number

@@ -6,9 +6,9 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
+#include "harness/commands/check/first_aid.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/night/night_tell.h"
-#include "harness/execution/inject/keeper.h"
 #include "harness/execution/run/recovery/heal.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/foundation/core/installed.h"
@@ -38,6 +38,7 @@ Result<HealReport> heal_run_or_cluster(const HealRequest& request) {
   ERNSTFALL_CHECK(enter_namespace_of(cluster));
   const std::filesystem::path run = run_to_heal(folder, cluster);
   heal_options.tell = owner_of_run(run);
+  heal_options.advise = ask_for_first_aid;
   return heal_run(run, heal_options, stop_on_signals());
 }
 
@@ -79,8 +80,7 @@ Status run_keeper(const KeeperRequest& request) {
   };
   const std::string file = read_journal(request.run).value_or(JournalState()).cluster_file;
   if (const auto cluster = load_cluster(file)) remember_secrets(*cluster);
-  return keep(request.run, timeout,
-              [&] { return heal_as_keeper(request.run, real_world(), say, tell); });
+  return keep_run(request.run, timeout, {.say = say, .tell = tell, .advise = ask_for_first_aid});
 }
 
 }  // namespace ernstfall

@@ -5,6 +5,7 @@
 
 #include "harness/analysis/table/impact_estimate.h"
 #include "harness/commands/check/check_until_fit.h"
+#include "harness/commands/check/first_aid.h"
 #include "harness/commands/check/restart_guard.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/launch/console_progress.h"
@@ -42,10 +43,12 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   const std::vector<RunSummary> before =
       past != nullptr ? past->runs : past_runs(runs, on.name, dry_run);
   made.earlier = with_survival(earlier_runs(before, scenario), before, scenario.name, runs);
-  made.on_emergency = [&on, language = output.language, outside = world](const Text& why,
+  made.language = output.language;
+  made.on_emergency = [&on, language = output.language, outside = world](const OwnerNews& news,
                                                                          const auto& folder) {
-    return Messenger(on, language, *outside).tell_emergency(folder, why);
+    return Messenger(on, language, *outside).tell_emergency(folder, news);
   };
+  made.advise = ask_for_first_aid;
   made.last_guard = [named = consent.primary, is_unattended = is_unattended](
                         const NodeSet& nodes, const Scenario& fitted, const PreflightResult& plan,
                         const std::stop_token& stop) -> Status {

@@ -9,6 +9,7 @@
 #include "harness/commands/none_fits.h"
 #include "harness/commands/output.h"
 #include "harness/execution/inject/power.h"
+#include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/recovery/runbook_steps.h"
 #include "harness/foundation/core/json.h"
 #include "harness/input/config/keys.h"
@@ -36,8 +37,9 @@ Result<std::string> kind_of(const std::string& file) {
 
 Status examine_scenario(const std::string& file, const Cluster* cluster) {
   ERNSTFALL_TRY(const Scenario scenario, read_scenario(file));
-  if (cluster != nullptr) ERNSTFALL_CHECK(scenario_for(scenario, *cluster));
-  return {};
+  if (cluster == nullptr) return {};
+  ERNSTFALL_TRY(const Scenario fitted, scenario_for(scenario, *cluster));
+  return check_guards_on_paper(fitted, *cluster);
 }
 
 Status examine_cluster(FileFinding& finding) {

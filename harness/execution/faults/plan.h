@@ -124,6 +124,7 @@ struct NodeDeadMan {
   Argv args;
   bool survives_reboot = false;  // if the fault does, so must the undo: it runs at boot
   std::string boot_id = {};      // of the node, when the fault was planned
+  Nanos waits_longer = {};       // than other timers, for what must outlast an order or a reset
 };
 
 // A node resource that only one fault can hold at a time. Two claims conflict if all their words
@@ -159,6 +160,10 @@ struct FaultPlan {
   std::vector<Action> disarm;  // of the dead-man, once undone is proven
   std::vector<Observation> disarmed;
   bool is_in_history = true;  // false: it only serves another fault, and reports do not count it
+
+  bool cuts_by_switch() const {
+    return !apply.empty() && std::holds_alternative<SwitchPower>(apply.front());
+  }
 };
 
 // The first claim of `a` that conflicts with one of `b` on the same node; nullptr: no conflict.

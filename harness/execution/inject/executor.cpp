@@ -17,8 +17,7 @@ namespace {
 
 using std::chrono::seconds;
 
-// How long one power command may take, and one query to a node; both are scaled.
-constexpr Nanos kPowerTimeout = seconds(60);
+// How long one query to a node may take; scaled.
 constexpr Nanos kAskTimeout = seconds(10);  // a script may take three times as long
 constexpr Nanos kStaysUp = seconds(3);      // scaled, as are the next four
 constexpr Nanos kKnockAfter = seconds(1);
@@ -152,13 +151,17 @@ Status Executor::run_power(const SwitchPower& action, const std::stop_token& sto
   Power* power = nodes_.power(action.node);
   if (power == nullptr)
     return fail_at(Errc::unsupported, action.node, "this node has no power control");
-  const Deadline deadline = Deadline::after(scaled(kPowerTimeout) + action.off_for);
-  if (action.operation == SwitchPower::Operation::on) return power->on(deadline, stop);
-  ERNSTFALL_CHECK(power->off(deadline, stop));
+  const auto in_time = [this] { return Deadline::after(scaled(kPowerOrderMax)); };
+  if (action.operation == SwitchPower::Operation::on) return power->on(in_time(), stop);
+  const int orders_before = power->sent().orders;
+  ERNSTFALL_CHECK(power->off(in_time(), stop));
   if (action.operation == SwitchPower::Operation::off) return {};
-  if (!sleep_until(Deadline::after(action.off_for), stop))
+  // An order that had to be repeated may arrive twice, and must find the node still off.
+  const bool was_repeated = power->sent().orders > orders_before + 1;
+  const Nanos off_for = std::max(action.off_for, was_repeated ? scaled(kPowerOrderMax) : Nanos());
+  if (!sleep_until(Deadline::after(off_for), stop))
     return fail_at(Errc::cancelled, action.node, "stopped while the power was off");
-  return power->on(deadline, stop);
+  return power->on(in_time(), stop);
 }
 
 Status Executor::run_revive(const ReviveAction& action, const std::stop_token& stop) {
@@ -260,7 +263,7 @@ Result<std::string> Executor::system_state(const std::string& node, Deadline dea
 }
 
 Result<Text> Executor::observe(const Observation& observation, Deadline deadline,
-                               const std::stop_token& stop) {
+                               const std::stop_token& stop, std::string* boot_id_seen) {
   Text instead;
   RefusedLogin refusal(scaled(RefusedLogin::kOnlyRootMax));
   while (true) {
@@ -268,7 +271,7 @@ Result<Text> Executor::observe(const Observation& observation, Deadline deadline
     const Nanos ask =
         (std::holds_alternative<ScriptSees>(observation) ? 3 : 1) * scaled(kAskTimeout);
     const bool patient = std::holds_alternative<NodeWentDown>(observation);
-    auto seen = look(observation, patient ? deadline : deadline.at_most(ask), stop);
+    auto seen = look(observation, patient ? deadline : deadline.at_most(ask), stop, boot_id_seen);
     if (seen || seen.error().code == Errc::cancelled || seen.error().code == Errc::host_key)
       return seen;
     const bool is_refused = seen.error().code == Errc::auth;
@@ -288,7 +291,7 @@ Result<Text> Executor::observe(const Observation& observation, Deadline deadline
 }
 
 Result<Text> Executor::look(const Observation& observation, Deadline deadline,
-                            const std::stop_token& stop) {
+                            const std::stop_token& stop, std::string* boot_id_seen) {
   const auto power_is_off = [&](const PowerIsOff& o) -> Result<Text> {
     Power* power = nodes_.power(o.node);
     if (power == nullptr) return fail_at(Errc::unsupported, o.node, "no power control to ask");
@@ -304,6 +307,7 @@ Result<Text> Executor::look(const Observation& observation, Deadline deadline,
   const auto went_down = [&](const NodeWentDown& o) { return see_down(o, deadline, stop); };
   const auto is_back = [&](const NodeIsBack& o) -> Result<Text> {
     ERNSTFALL_TRY(const std::string id, boot_id(o.node, deadline, stop));
+    if (boot_id_seen != nullptr) *boot_id_seen = id;
     if (id == o.boot_id_before && !o.accept_unchanged)
       return fail_at(Errc::protocol, o.node, "the node answers, but with the boot id of before");
     if (id == o.boot_id_before) {

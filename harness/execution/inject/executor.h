@@ -56,10 +56,12 @@ class Executor {
                       const std::stop_token& stop);
   // Waits until it is seen; returns how it was seen, in words. Errc::timeout with what was seen
   // instead.
+  // A node that is seen to be back leaves its boot id in `boot_id_seen`.
   Result<Text> observe(const Observation& observation, Deadline deadline,
-                       const std::stop_token& stop);
+                       const std::stop_token& stop, std::string* boot_id_seen = nullptr);
   // The same check once, without waiting for success.
-  Result<Text> look(const Observation& observation, Deadline deadline, const std::stop_token& stop);
+  Result<Text> look(const Observation& observation, Deadline deadline, const std::stop_token& stop,
+                    std::string* boot_id_seen = nullptr);
   Result<std::string> boot_id(const std::string& node, Deadline deadline,
                               const std::stop_token& stop);
   Nanos scaled(Nanos limit) const { return nodes_.cluster().scaled(limit); }

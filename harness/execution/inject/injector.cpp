@@ -25,11 +25,7 @@ void Injector::event(std::string_view kind, const FaultPlan& plan, int id, const
 }
 
 Status Injector::plan_undo(const UndoEntry& entry) {
-  return journal_.record("undo-planned", undo_to_json(entry));
-}
-
-Status Injector::mark_dirty(int id, const std::string& why) {
-  return journal_.record("dirty", {{"id", id}, {"why", why}});
+  return journal_.record(Record::undo_planned, undo_to_json(entry));
 }
 
 // The local keeper for every fault; for those that a script on the node can undo, its timer as
@@ -41,7 +37,7 @@ Status Injector::arm(int id, const FaultPlan& plan, const std::stop_token& stop)
     ERNSTFALL_CHECK(dead_men_.arm(*plan.dead_man, stop));
     by += ", timer on " + plan.dead_man->node;
   }
-  return journal_.record("armed", {{"id", id}, {"by", by}});
+  return journal_.record(Record::armed, {{"id", id}, {"by", by}});
 }
 
 InjectOutcome Injector::prepare(int id, const FaultPlan& plan, const std::stop_token& stop) {
@@ -54,7 +50,7 @@ InjectOutcome Injector::prepare(int id, const FaultPlan& plan, const std::stop_t
     // What arming leaves on the node is undone like a fault, also when it failed half-way.
     outcome.touched = plan.dead_man.has_value();
     ERNSTFALL_CHECK(arm(id, plan, stop));
-    ERNSTFALL_CHECK(journal_.record("applying", {{"id", id}}));
+    ERNSTFALL_CHECK(journal_.record(Record::applying, {{"id", id}, {"sent", 0}}));
     return history_.sync();
   }();
   if (!prepared) not_confirmed(id, plan, prepared.error(), outcome);
@@ -99,6 +95,26 @@ Result<Injector::Began> Injector::carry_out(const FaultPlan& plan, const StartSi
   return *began;
 }
 
+// Whoever undoes a power cut has to know whether an order is still on its way.
+Result<Injector::Began> Injector::carry_out_with_orders(int id, const FaultPlan& plan,
+                                                        const StartSignal& start,
+                                                        const std::stop_token& stop) {
+  if (!plan.cuts_by_switch()) return carry_out(plan, start, stop);
+  const auto fields = [id](const PowerOrders& orders) {
+    json all = json_of(orders);
+    all["id"] = id;
+    return all;
+  };
+  // The order may be repeated until its time is over, and then gets that time again.
+  const Nanos longest = 2 * executor_.scaled(kPowerOrderMax);
+  ERNSTFALL_CHECK(journal_.record(
+      Record::ordered,
+      fields({.sent = 1, .due_s = unix_now_s() + (longest / std::chrono::seconds(1))})));
+  Result<Began> began = carry_out(plan, start, stop);
+  journal_.note(Record::ordered, fields(take_orders(executor_.nodes(), plan.node)));
+  return began;
+}
+
 void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
                      const StartSignal& start, const std::stop_token& stop) {
   if (stop.stop_requested())
@@ -108,7 +124,7 @@ void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
   TimeNs effect_from = 0;
   Text seen_by;
   const auto applied = [&]() -> Status {
-    ERNSTFALL_TRY(const Began began, carry_out(plan, start, stop));
+    ERNSTFALL_TRY(const Began began, carry_out_with_orders(id, plan, start, stop));
     effect_from = start.held_since.value_or(began.from);
     if (plan.restarts_after)
       outcome.restarts_at = Deadline::at(
@@ -121,7 +137,7 @@ void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
     // A single target's clock is not read beforehand: the run's readings place this later.
     if (began.node_ns) applied_fields["begun_node_ns"] = *began.node_ns;
     event(kinds::kFaultApplied, plan, id, applied_fields);
-    ERNSTFALL_CHECK(journal_.record("applied", {{"id", id}}));
+    ERNSTFALL_CHECK(journal_.record(Record::applied, {{"id", id}}));
     const Deadline confirm_by = Deadline::after(executor_.scaled(plan.confirm_max));
     for (const Observation& observation : plan.confirm) {
       ERNSTFALL_TRY(const Text seen, executor_.observe(observation, confirm_by, stop));
@@ -133,7 +149,7 @@ void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
   outcome.confirmed = true;
   event(kinds::kFaultConfirmed, plan, id,
         put_message("by", seen_by, {{"effect_from_ns", effect_from}}));
-  (void)journal_.record("confirmed", {{"id", id}, {"by", seen_by.english()}});
+  journal_.note(Record::confirmed, {{"id", id}, {"by", seen_by.english()}});
 }
 
 void Injector::skipped(int id, const std::string& fault, const std::string& nodes,
@@ -176,11 +192,12 @@ Status Injector::still_held(int id, const FaultPlan& plan, const std::stop_token
 Status Injector::withdraw(int id, const FaultPlan& plan, const Text& why, Deadline undone_by) {
   if (!why.empty()) event(kinds::kFaultNotConfirmed, plan, id, put_message("why", why, {}));
   if (plan.dead_man) return undo(id, plan, false, undone_by);
-  return journal_.record("clean", {{"id", id}, {"by", "it was never applied"}});
+  journal_.note(Record::clean, clean_record(id, "it was never applied"));
+  return {};
 }
 
 Status Injector::undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by) {
-  (void)journal_.record("undoing", {{"id", id}});
+  journal_.note(Record::undoing, {{"id", id}});
   event(kinds::kFaultUndoBegin, plan, id, json::object());
   if (plan.dead_man) dead_men_.release(plan.dead_man->token);
   return finish_undo(id, plan, confirmed, undone_by);
@@ -189,17 +206,20 @@ Status Injector::undo(int id, const FaultPlan& plan, bool confirmed, Deadline un
 Status Injector::finish_undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by) {
   UndoEntry entry = undo_of(id, plan);
   entry.confirmed = confirmed;
-  const auto seen = carry_out_undo(executor_, entry, undone_by, {}, {.overdue = on_overdue_});
+  if (const JournalState state = journal_.state(); const UndoEntry* owed = state.open(id))
+    entry.orders = owed->orders;
+  const auto undone = carry_out_undo(executor_, entry, undone_by, {}, listener_);
   if (!executor_.nodes().may_act()) return fail(Errc::cancelled, "the supervisor undoes it");
-  if (!seen) {
-    event(kinds::kFaultDirty, plan, id, put_message("why", message_of(seen.error()), {}));
-    (void)mark_dirty(id, to_string(seen.error()));
-    return tl::unexpected(seen.error());
+  if (!undone) {
+    event(kinds::kFaultDirty, plan, id, put_message("why", message_of(undone.error()), {}));
+    journal_.leave_open(entry, Open::failed, to_string(undone.error()));
+    return tl::unexpected(undone.error());
   }
-  if (confirmed && seen->id == Msg::rec_never_down)
-    event(kinds::kFaultNotConfirmed, plan, id, put_message("why", *seen, {}));
-  event(kinds::kFaultUndone, plan, id, put_message("by", *seen, {}));
-  return journal_.record("clean", clean_record(executor_.nodes(), entry, *seen));
+  if (confirmed && undone->never_went_down)
+    event(kinds::kFaultNotConfirmed, plan, id, put_message("why", undone->seen, {}));
+  event(kinds::kFaultUndone, plan, id, put_message("by", undone->seen, {}));
+  journal_.note(Record::clean, clean_record(id, undone->seen.english(), undone->watch));
+  return {};
 }
 
 }  // namespace ernstfall

@@ -69,12 +69,10 @@ class Injector {
   // Once more after undo() has failed; a proof now makes the fault clean.
   Status finish_undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by);
 
-  // Hears why a node has not got its power back, once that has lasted for a minute.
-  void on_overdue(std::function<void(const Text& why)> hear) { on_overdue_ = std::move(hear); }
+  void tell_of_undos(UndoListener listener) { listener_ = std::move(listener); }
 
   // Journals an undo unrelated to a fault (the runbook's restore steps).
   Status plan_undo(const UndoEntry& entry);
-  Status mark_dirty(int id, const std::string& why);
   // Records a skipped fault and the reason.
   void skipped(int id, const std::string& fault, const std::string& nodes, const std::string& why);
 
@@ -88,6 +86,8 @@ class Injector {
   };
   Result<Began> carry_out(const FaultPlan& plan, const StartSignal& start,
                           const std::stop_token& stop);
+  Result<Began> carry_out_with_orders(int id, const FaultPlan& plan, const StartSignal& start,
+                                      const std::stop_token& stop);
   Status arm(int id, const FaultPlan& plan, const std::stop_token& stop);
   bool was_restarted(const NodeDeadMan& dead_man, const std::stop_token& stop);
   void not_confirmed(int id, const FaultPlan& plan, const Error& error, InjectOutcome& outcome);
@@ -99,7 +99,7 @@ class Injector {
   SourceId run_source_;
   Keeper& keeper_;
   NodeDeadMen& dead_men_;
-  std::function<void(const Text&)> on_overdue_ = [](const Text&) {};
+  UndoListener listener_;
 };
 
 }  // namespace ernstfall

@@ -1,10 +1,9 @@
-// journal: appends flushed JSON lines, and folds them into what is still open.
+// journal: appends flushed JSON lines, and reads them back.
 #include "harness/execution/inject/journal.h"
 
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <tuple>
 
@@ -61,107 +60,10 @@ Status append_line(const Fd& fd, const std::filesystem::path& path, const std::s
   return written;
 }
 
-// `what` is only shown, so an undo that has lost it can still be done.
-void undo_fields(JsonFields& fields, UndoEntry& entry) {
-  fields("id", entry.id);
-  fields("stage", entry.stage);
-  fields("what", std::as_const(entry.what));
-  fields("node", entry.node);
-  fields("undo", entry.undo);
-  fields("undone", entry.undone);
-  if (fields.input() != nullptr ? !entry.has_dead_man : entry.disarm.empty()) return;
-  fields("disarm", entry.disarm);
-  fields("disarmed", entry.disarmed);
-}
-
-// The older form, "canary_path" with one of them, is in run folders that are still to be healed.
-std::vector<std::string> planned_canaries(const json& line) {
-  if (line.contains("canary_path")) return {line.at("canary_path").get<std::string>()};
-  return line.value("canary_paths", std::vector<std::string>{});
-}
-
-// The entry stays even if its steps cannot be read: it is owed all the same.
-Status take_planned_undo(JournalState& state, const json& line) {
-  const int id = line.at("id").get<int>();
-  std::erase_if(state.undos, [id](const UndoEntry& old) { return old.id == id; });
-  UndoEntry& entry = state.undos.emplace_back();
-  entry.id = id;
-  entry.last_kind = "undo-planned";
-  entry.what = json_text_at(line, {"what"});
-  entry.applied = json_text_at(line, {"stage"}) != name_of(UndoEntry::Stage::fault);
-  entry.has_dead_man = line.contains("disarm");
-  entry.steps_are_lost = !read_into(line, entry, undo_fields);
-  if (!entry.steps_are_lost) return {};
-  // A step that was only read in part must never be taken.
-  entry.undo = entry.disarm = {};
-  entry.undone = entry.disarmed = {};
-  return fail(Errc::corrupt, "the steps of this undo cannot be read");
-}
-
-// A record of an undo whose planning cannot be read still says that something is owed.
-UndoEntry& entry_with(JournalState& state, int id) {
-  const auto known = std::ranges::find(state.undos, id, &UndoEntry::id);
-  if (known != state.undos.end()) return *known;
-  UndoEntry& entry = state.undos.emplace_back();
-  entry.id = id;
-  entry.applied = entry.steps_are_lost = true;
-  if (id == kRunbookUndoId) entry.stage = UndoEntry::Stage::restore;
-  if (id == kResidueUndoId || id == kServiceUndoId) entry.stage = UndoEntry::Stage::residue;
-  return entry;
-}
-
-void take_progress(UndoEntry& entry, const std::string& kind, const json& line) {
-  entry.last_kind = kind;
-  entry.pending = line.value("pending", false);
-  if (kind == "applying" || kind == "applied" || kind == "confirmed") entry.applied = true;
-  if (kind == "confirmed") entry.confirmed = true;
-  if (kind == "undoing") ++entry.tries;
-  if (kind == "dirty") entry.problem = message_at(line, "why");
-  if (kind != "clean") return;
-  entry.clean = true;
-  entry.problem = {};
-  entry.watched_until_s = line.value("watched_until_s", std::time_t{0});
-}
-
-Status apply_line(JournalState& state, const json& line) {
-  const auto kind = line.at("kind").get<std::string>();
-  state.last_at = json_text_at(line, {"at"});
-  if (kind == "run-begin") {
-    state.cluster_file = json_text_at(line, {"cluster_file"});
-    state.run_id = line.at("run_id").get<std::string>();
-    state.cluster = line.at("cluster").get<std::string>();
-  } else if (kind == "initial-state") {
-    state.initial_state = line.at("state").get<std::string>();
-    state.found = line.value("found", FoundLevels());
-  } else if (kind == "service-answered") {
-    state.service = {line.value("health", false), line.value("uploads", false)};
-  } else if (kind == "run-end") {
-    state.ended = true;
-  } else if (kind == "lock-planned" || kind == "lock-released") {
-    state.lock_owner = kind == "lock-planned" ? line.at("owner").get<std::string>() : "";
-    state.reboots_locked = line.value("reboots", false);
-  } else if (kind == "files-planned" || kind == "files-removed") {
-    state.files_left = kind == "files-planned";
-    state.canary_paths = state.files_left ? planned_canaries(line) : std::vector<std::string>{};
-  } else if (kind == "undo-planned") {
-    return take_planned_undo(state, line);
-  } else if (kind == "accepted") {
-    state.accepted = {line.value("at", ""), line.value("reason", ""),
-                      line.value("differences", std::vector<std::string>{})};
-  } else if (kind == "owner-told") {
-    state.owner_is_told = line.value("emergency", false);
-  } else if (line.contains("id")) {
-    take_progress(entry_with(state, line.at("id").get<int>()), kind, line);
-  }
-  return {};
-}
-
-Status apply_text(JournalState& state, const std::string& text) {
-  try {
-    return apply_line(state, json::parse(text));
-  } catch (const json::exception& error) {
-    return fail(Errc::corrupt, "this line cannot be read: {}", error.what());
-  }
+std::string line_of(Record kind, json fields) {
+  fields["kind"] = name_of(kind);
+  fields["at"] = format_utc(wall_now());
+  return dump_json(fields) + "\n";
 }
 
 struct FoldedFile {
@@ -176,7 +78,7 @@ Result<FoldedFile> fold_file(const std::filesystem::path& path) {
   const std::vector<std::string> lines = split(content, '\n');
   file.state.cut_line = !content.empty() && !content.ends_with('\n');
   for (std::size_t i = 0; i + 1 < lines.size(); ++i)
-    if (apply_text(file.state, lines[i]))
+    if (file.state.take_line(lines[i]))
       ++file.good_lines;
     else
       file.state.damaged_lines.push_back(i + 1);
@@ -200,18 +102,64 @@ Result<Journal> Journal::open(const std::filesystem::path& run_folder) {
   return Journal(path, std::move(fd), std::move(copy));
 }
 
-Status Journal::record(std::string_view kind, const json& fields) {
+// The copy only stands in for a damaged original, so a line that it lacks is no failure.
+Status Journal::append(const std::string& line) {
   if (!allowed_()) return fail(Errc::cancelled, "the supervisor has taken this run over");
-  json line = fields;
-  line["kind"] = kind;
-  line["at"] = format_utc(wall_now());
-  const std::string text = dump_json(line) + "\n";
-  ERNSTFALL_CHECK(append_line(fd_, path_, text));
-  if (copy_.valid()) (void)append_line(copy_, copy_path(run_folder()), text);
+  ERNSTFALL_CHECK(append_line(fd_, path_, line));
+  if (copy_.valid() && !append_line(copy_, copy_path(run_folder()), line)) copy_.reset();
   return {};
 }
 
+Status Journal::write_notes() {
+  for (; !unwritten_.empty(); unwritten_.pop_front()) ERNSTFALL_CHECK(append(unwritten_.front()));
+  return {};
+}
+
+Status Journal::record(Record kind, const json& fields) {
+  const std::lock_guard lock(*mutex_);
+  const std::string line = line_of(kind, fields);
+  ERNSTFALL_CHECK(write_notes());
+  ERNSTFALL_CHECK(append(line));
+  std::ignore = state_.take_line(line);
+  return {};
+}
+
+void Journal::note(Record kind, const json& fields) {
+  const std::lock_guard lock(*mutex_);
+  if (!allowed_()) return;
+  std::ignore = state_.take_line(unwritten_.emplace_back(line_of(kind, fields)));
+  std::ignore = write_notes();  // catch_up() tells
+}
+
+void Journal::note(Record kind) {
+  note(kind, json::object());
+}
+
+void Journal::leave_open(const UndoEntry& entry, Open state, const Text& why) {
+  if (entry.stage == UndoEntry::Stage::residue) note(Record::undo_planned, undo_to_json(entry));
+  note(Record::dirty, put_message("why", why, {{"id", entry.id}, {"state", name_of(state)}}));
+}
+
+Status Journal::catch_up() {
+  const std::lock_guard lock(*mutex_);
+  return write_notes();
+}
+
+JournalState Journal::state() {
+  const std::lock_guard lock(*mutex_);
+  std::string stamp = journal_stamp(run_folder());
+  if (stamp == state_stamp_) return state_;
+  if (Result<JournalState> written = read_journal(run_folder())) {
+    state_ = std::move(*written);
+    state_stamp_ = std::move(stamp);
+    for (const std::string& line : unwritten_) std::ignore = state_.take_line(line);
+  }
+  return state_;
+}
+
 void Journal::retire() {
+  const std::lock_guard lock(*mutex_);
+  if (!write_notes()) return;
   const std::filesystem::path copy = copy_path(run_folder());
   std::error_code ec;
   if (is_better(fold_file(copy), fold_file(path_))) {
@@ -225,56 +173,6 @@ void Journal::retire() {
   std::ignore = ::ftruncate(fd_.get(), ::lseek(fd_.get(), 0, SEEK_END));
 }
 
-UndoEntry residue_undo() {
-  UndoEntry entry;
-  entry.id = kResidueUndoId;
-  entry.stage = UndoEntry::Stage::residue;
-  entry.what = "residue";
-  return entry;
-}
-
-UndoEntry service_undo() {
-  UndoEntry entry = residue_undo();
-  entry.id = kServiceUndoId;
-  entry.what = "service";
-  return entry;
-}
-
-Status Journal::leave_open(const UndoEntry& entry, const Text& why, bool pending) {
-  if (entry.stage == UndoEntry::Stage::residue)
-    ERNSTFALL_CHECK(record("undo-planned", undo_to_json(entry)));
-  return record("dirty", put_message("why", why, {{"id", entry.id}, {"pending", pending}}));
-}
-
-const UndoEntry* JournalState::open(UndoEntry::Stage stage) const {
-  const auto owed = std::ranges::find_if(
-      undos, [stage](const UndoEntry& entry) { return !entry.clean && entry.stage == stage; });
-  return owed == undos.end() ? nullptr : &*owed;
-}
-
-bool JournalState::is_pending() const {
-  return has_open_undo() && std::ranges::all_of(undos, [](const UndoEntry& entry) {
-           return entry.clean || entry.pending;
-         });
-}
-
-json JournalState::before() const {
-  const json state = json::parse(initial_state, nullptr, false);
-  return state.is_object() ? state : json::object();
-}
-
-bool JournalState::has_open_undo() const {
-  return std::any_of(undos.begin(), undos.end(), [](const UndoEntry& e) { return !e.clean; });
-}
-
-bool JournalState::is_watched() const {
-  return std::ranges::any_of(undos, [](const UndoEntry& e) { return e.watched_until_s != 0; });
-}
-
-bool JournalState::owes_nothing() const {
-  return !has_open_undo() && !is_watched() && !files_left && lock_owner.empty();
-}
-
 std::string journal_stamp(const std::filesystem::path& run_folder) {
   return file_stamp(journal_path(run_folder)) + " " + file_stamp(copy_path(run_folder));
 }
@@ -285,10 +183,6 @@ Result<JournalState> read_journal(const std::filesystem::path& run_folder) {
   if (is_better(copy, original)) return std::move(copy->state);
   ERNSTFALL_CHECK(original);
   return std::move(original->state);
-}
-
-json undo_to_json(const UndoEntry& entry) {
-  return json_of(entry, undo_fields);
 }
 
 }  // namespace ernstfall

@@ -151,7 +151,8 @@ Result<std::unique_ptr<Keeper>> arm_keeper(const fs::path& program, const fs::pa
   }
 }
 
-Status keep(const fs::path& run_folder, Nanos timeout, const std::function<Status()>& heal) {
+Status keep(const fs::path& run_folder, Nanos timeout, const std::function<Status()>& heal,
+            const std::function<bool()>& cannot_wait) {
   ERNSTFALL_TRY(const std::uint64_t ticks, process_start_ticks(::getpid()));
   ERNSTFALL_CHECK(write_file_atomic(
       armed_path(run_folder), json{{"pid", ::getpid()}, {"start_ticks", ticks}}.dump() + "\n"));
@@ -164,8 +165,9 @@ Status keep(const fs::path& run_folder, Nanos timeout, const std::function<Statu
     const auto now = steady_now();
     if (age != Nanos::max()) last_seen = now - age;
     const Nanos silent_for = now - last_seen;
-    if (silent_for > std::min(timeout, kHeartbeatMissed) && run_has_ended(run_folder)) return {};
-    if (silent_for > timeout) return heal();
+    const bool is_missed = silent_for > std::min(timeout, kHeartbeatMissed);
+    if (is_missed && run_has_ended(run_folder)) return {};
+    if (silent_for > timeout || (is_missed && cannot_wait())) return heal();
     sleep_until(Deadline::after(kHeartbeatLook), {});
   }
 }

@@ -59,8 +59,10 @@ class Heartbeat {
 
 Status ask_keeper_to_end(const std::filesystem::path& run_folder);
 
-// The keeper's side: returns when there is nothing left to guard. `heal` is called at most once.
-Status keep(const std::filesystem::path& run_folder, Nanos timeout,
-            const std::function<Status()>& heal);
+// The keeper's side: returns when there is nothing left to guard. `heal` is called at most once:
+// after `timeout`, or after a few missed heartbeats if `cannot_wait` says so.
+Status keep(
+    const std::filesystem::path& run_folder, Nanos timeout, const std::function<Status()>& heal,
+    const std::function<bool()>& cannot_wait = [] { return false; });
 
 }  // namespace ernstfall

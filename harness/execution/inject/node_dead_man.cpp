@@ -61,7 +61,7 @@ Status NodeDeadMen::arm(const NodeDeadMan& dead_man, const std::stop_token& stop
   const std::string calls = "prepare\n" + write_line("undo", files.undo) +
                             write_line("undone", files.undone) + write_line("fire", files.fire) +
                             "arm \"$1\" \"$2\"\nprove \"$3\" \"$4\" \"$5\"";
-  const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(fires_after_).count();
+  const auto seconds = (fires_after_ + dead_man.waits_longer) / std::chrono::seconds(1);
   ERNSTFALL_CHECK(ask(dead_man, "arm", calls,
                       {std::to_string(seconds), dead_man.survives_reboot ? "yes" : "no",
                        sha256_hex(files.undo), sha256_hex(files.undone), sha256_hex(files.fire)},

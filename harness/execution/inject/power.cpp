@@ -1,6 +1,8 @@
 // power: chooses the implementation for a node's kind of power control.
 #include "harness/execution/inject/power.h"
 
+#include <utility>
+
 #include "harness/foundation/process/docker.h"
 #include "harness/foundation/process/virsh.h"
 
@@ -49,6 +51,29 @@ std::unique_ptr<PowerSwitch> make_libvirt_switch(const PowerConfig& config) {
 }
 
 }  // namespace
+
+Status Power::off(Deadline deadline, const std::stop_token& stop) {
+  ERNSTFALL_CHECK(set(false, deadline, stop));
+  const std::lock_guard lock(mutex_);
+  sent_.has_cut = true;
+  return {};
+}
+
+Power::Sent Power::sent() const {
+  const std::lock_guard lock(mutex_);
+  return sent_;
+}
+
+Power::Sent Power::take_sent() {
+  const std::lock_guard lock(mutex_);
+  return std::exchange(sent_, {});
+}
+
+void Power::note_order_to_cut() {
+  const std::lock_guard lock(mutex_);
+  ++sent_.orders;
+  sent_.last_at = steady_now();
+}
 
 Result<std::unique_ptr<Power>> make_power(const Node& node, double time_scale) {
   switch (node.power.kind) {

@@ -13,9 +13,13 @@
 
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/result.h"
+#include "harness/foundation/core/threads.h"
 #include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
+
+// How long a power control may take to carry out an order; scaled.
+inline constexpr Nanos kPowerOrderMax = std::chrono::seconds(60);
 
 class Power {
  public:
@@ -23,15 +27,30 @@ class Power {
   // Both return only after the power control itself reports the new state; both are idempotent, and
   // send nothing once `stop` was requested. Off is a power cut, never a shutdown.
   Status on(Deadline deadline, const std::stop_token& stop) { return set(true, deadline, stop); }
-  Status off(Deadline deadline, const std::stop_token& stop) { return set(false, deadline, stop); }
+  Status off(Deadline deadline, const std::stop_token& stop);
   virtual Result<bool> is_on(Deadline deadline, const std::stop_token& stop) = 0;
-  // An order to switch off has got no clear answer, so it may still be carried out.
-  virtual bool has_unanswered_order() const { return false; }
+
+  // The orders to switch off that may have been accepted. An order that got no clear answer is
+  // repeated, and each of them may be carried out, even much later.
+  struct Sent {
+    int orders = 0;
+    bool has_cut = false;  // off() has succeeded
+    SteadyTime last_at = {};
+  };
+  Sent sent() const;
+  Sent take_sent();  // and counts anew
+
   // Identifies the control, without secrets.
   virtual std::string describe() const = 0;
 
+ protected:
+  void note_order_to_cut();
+
  private:
   virtual Status set(bool want_on, Deadline deadline, const std::stop_token& stop) = 0;
+
+  mutable Mutex mutex_;
+  Sent sent_;
 };
 
 // Errc::unsupported for a node without power control. Does not connect and reads no secret.

@@ -45,7 +45,12 @@ class CommandPower final : public Power {
   // Commands return before the machine follows (web APIs do): the state is read back until it
   // holds.
   Status set(bool want_on, Deadline deadline, const std::stop_token& stop) override {
-    ERNSTFALL_CHECK(run(want_on ? config_.on : config_.off, deadline, stop));
+    if (stop.stop_requested())
+      return fail_at(Errc::cancelled, node_, "stopped before the power was switched");
+    const auto ordered = run(want_on ? config_.on : config_.off, deadline, stop);
+    // A command that fails or is ended may have given the order first.
+    if (!want_on) note_order_to_cut();
+    ERNSTFALL_CHECK(ordered);
     while (true) {
       const auto now_on = is_on(deadline, stop);
       if (now_on && *now_on == want_on) return {};

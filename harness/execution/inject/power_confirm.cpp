@@ -1,7 +1,6 @@
 // power_confirm: builds a Power from a PowerSwitch: switches only if needed, then polls until the
 // state is reached.
 #include <algorithm>
-#include <atomic>
 #include <optional>
 #include <utility>
 
@@ -19,6 +18,10 @@ constexpr Nanos kLongestPause = std::chrono::seconds(2);
 bool may_pass(const Error& error) {
   return error.code == Errc::unreachable || error.code == Errc::timeout ||
          error.code == Errc::protocol;
+}
+
+bool may_have_arrived(const Error& error) {
+  return may_pass(error) || error.code == Errc::cancelled;
 }
 
 class ConfirmedPower final : public Power {
@@ -43,7 +46,6 @@ class ConfirmedPower final : public Power {
     return failed(*verdict);
   }
 
-  bool has_unanswered_order() const override { return unanswered_; }
   std::string describe() const override { return switch_->describe(); }
 
  private:
@@ -82,7 +84,7 @@ class ConfirmedPower final : public Power {
           ordered = true;
         else
           trouble = status.error();
-        if (!want_on && !ordered && may_pass(*trouble)) unanswered_ = true;
+        if (!want_on && (ordered || may_have_arrived(*trouble))) note_order_to_cut();
       }
       if (trouble && !may_pass(*trouble)) return failed(std::move(*trouble));
       if (!trouble)
@@ -100,7 +102,6 @@ class ConfirmedPower final : public Power {
   const std::string node_;
   const std::unique_ptr<PowerSwitch> switch_;
   const Nanos one_try_;
-  std::atomic<bool> unanswered_ = false;
 };
 
 }  // namespace

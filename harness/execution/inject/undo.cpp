@@ -2,10 +2,10 @@
 #include "harness/execution/inject/undo.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "harness/execution/inject/refused_login.h"
 #include "harness/foundation/core/threads.h"
+#include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/stored.h"
 
@@ -13,27 +13,17 @@ namespace ernstfall {
 namespace {
 
 constexpr Nanos kAskNodeAgain = std::chrono::seconds(1);
+constexpr Nanos kAskForOrderAgain = std::chrono::seconds(2);
 constexpr Nanos kAskPowerAgain = std::chrono::seconds(5);
 // Providers lock out a client that keeps sending a refused password.
 constexpr Nanos kAskPowerAfterRefusal = std::chrono::seconds(60);
 constexpr Nanos kAskIfOnMax = std::chrono::seconds(30);   // scaled
 constexpr Nanos kOverdueAfter = std::chrono::minutes(1);  // scaled
 
-bool switches_on(const UndoEntry& entry) {
-  return std::ranges::any_of(
-      entry.undo, [](const Action& action) { return std::holds_alternative<SwitchPower>(action); });
-}
-
 bool uses_power_control(const UndoEntry& entry) {
-  return switches_on(entry) || std::ranges::any_of(entry.undo, [](const Action& action) {
+  return entry.switches_on() || std::ranges::any_of(entry.undo, [](const Action& action) {
            return std::holds_alternative<ReviveAction>(action);
          });
-}
-
-Result<bool> is_on(const NodeSet& nodes, const std::string& node, const std::stop_token& stop) {
-  Power* power = nodes.power(node);
-  if (power == nullptr) return fail_at(Errc::unsupported, node, "this node has no power control");
-  return power->is_on(Deadline::after(nodes.cluster().scaled(kAskIfOnMax)), stop);
 }
 
 class Undoing {
@@ -41,13 +31,15 @@ class Undoing {
   Undoing(Executor& executor, const UndoEntry& entry, Deadline by, const UndoListener& listener)
       : executor_(executor), entry_(entry), by_(by), listener_(listener) {}
 
-  Result<Text> go(const std::stop_token& stop) {
+  Result<Undone> go(const std::stop_token& stop) {
     // A node that merely fell silent may have been running all the time. After a power cut, that
     // would mean that another machine was switched.
-    const std::vector<Observation> proof = entry_.confirmed && switches_on(entry_)
-                                               ? entry_.undone
-                                               : accepting_unchanged(entry_.undone);
+    const bool was_cut = entry_.confirmed && entry_.switches_on();
+    const std::vector<Observation> proof =
+        was_cut ? entry_.undone : accepting_unchanged(entry_.undone);
+    orders_.has_cut = orders_.has_cut || was_cut;
     if (uses_power_control(entry_)) {
+      ERNSTFALL_CHECK(let_orders_arrive(stop));
       ERNSTFALL_CHECK(power_on_until_seen(proof, stop));
     } else {
       ERNSTFALL_CHECK(perform(entry_.undo, stop));
@@ -56,10 +48,38 @@ class Undoing {
     // Only now: until the effect is proven gone the dead-man stays as a second chance.
     ERNSTFALL_CHECK(perform(entry_.disarm, stop));
     ERNSTFALL_CHECK(observe(entry_.disarmed, stop));
-    return seen_by_;
+    return Undone{seen_by_, is_same_boot_, watch()};
   }
 
  private:
+  // Whatever protects the users stays until this undo has ended, so no order finds them exposed
+  // within its time.
+  Status let_orders_arrive(const std::stop_token& stop) {
+    const Nanos left = std::min<Nanos>(std::chrono::seconds(orders_.due_s - unix_now_s()),
+                                       executor_.scaled(kPowerOrderMax));
+    if (orders_.open() == 0 || left <= Nanos()) return {};
+    listener_.waits(fmt::format("the order to switch {} off may still arrive: waiting for up to {}",
+                                entry_.node, format_roughly(left)));
+    const Deadline due = Deadline::after(left);
+    by_ = Deadline::at(by_.time() + left);
+    poll_until(due, kAskForOrderAgain, stop, [&] {
+      orders_.has_cut = orders_.has_cut || has_power(executor_.nodes(), entry_.node, stop) == false;
+      return orders_.open() == 0;
+    });
+    if (!stop.stop_requested()) return {};
+    return fail_at(Errc::cancelled, entry_.node, "stopped while an order to switch off was due");
+  }
+
+  // A power cycle that revives a node gives orders of its own.
+  std::optional<OrdersAwaited> watch() {
+    if (!uses_power_control(entry_)) return std::nullopt;
+    orders_ = take_orders(executor_.nodes(), entry_.node, orders_);
+    orders_.has_cut = orders_.has_cut || (entry_.switches_on() && !is_same_boot_);
+    if (orders_.open() == 0) return std::nullopt;
+    return OrdersAwaited{unix_now_s() + (kLateOrderMax / std::chrono::seconds(1)), orders_.open(),
+                         boot_id_};
+  }
+
   // The node's return is proof enough, even if a person had to press its button.
   Status power_on_until_seen(const std::vector<Observation>& proof, const std::stop_token& stop) {
     const Deadline overdue = Deadline::after(executor_.scaled(kOverdueAfter));
@@ -80,8 +100,9 @@ class Undoing {
       if (!sleep_until(Deadline::after(was_refused ? kAskPowerAfterRefusal : kAskPowerAgain), stop))
         return;
       // A late order, or the cluster's fencing, may have switched the node off once more.
-      const bool may_be_off =
-          switches_on(entry_) ? is_on(executor_.nodes(), entry_.node, stop) != true : !switched;
+      const bool may_be_off = entry_.switches_on()
+                                  ? has_power(executor_.nodes(), entry_.node, stop) != true
+                                  : !switched;
       const Status now = may_be_off ? perform(entry_.undo, stop) : Status();
       if (!now && now.error().code == Errc::cancelled) return;
       switched = now;
@@ -113,7 +134,9 @@ class Undoing {
 
   Status observe(const std::vector<Observation>& observations, const std::stop_token& stop) {
     for (const Observation& observation : observations) {
-      ERNSTFALL_TRY(const Text seen, executor_.observe(observation, by_, stop));
+      ERNSTFALL_TRY(const Text seen, executor_.observe(observation, by_, stop, &boot_id_));
+      if (const auto* back = std::get_if<NodeIsBack>(&observation))
+        is_same_boot_ = back->boot_id_before == boot_id_;
       say_done("seen: " + seen.english());
       seen_by_ = clauses(seen_by_, seen);
     }
@@ -127,10 +150,13 @@ class Undoing {
 
   Executor& executor_;
   const UndoEntry& entry_;
-  const Deadline by_;
+  Deadline by_;
   const UndoListener& listener_;
   Mutex mutex_;
   Text seen_by_;
+  PowerOrders orders_ = entry_.orders;
+  std::string boot_id_;  // with which the node is back
+  bool is_same_boot_ = false;
 };
 
 }  // namespace
@@ -147,37 +173,36 @@ UndoEntry undo_of(int id, const FaultPlan& plan) {
   return entry;
 }
 
-Result<Text> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,
-                            const std::stop_token& stop, const UndoListener& listener) {
+Result<Undone> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,
+                              const std::stop_token& stop, const UndoListener& listener) {
   return Undoing(executor, entry, undone_by, listener).go(stop);
 }
 
-nlohmann::json clean_record(const NodeSet& nodes, const UndoEntry& entry, const Text& seen) {
-  nlohmann::json record{{"id", entry.id}, {"by", seen.english()}};
-  const Power* power = nodes.power(entry.node);
-  if (switches_on(entry) && power != nullptr &&
-      (seen.id == Msg::rec_never_down || power->has_unanswered_order()))
-    record["watched_until_s"] = unix_now_s() + kLateOrderMax / std::chrono::seconds(1);
-  return record;
+PowerOrders take_orders(const NodeSet& nodes, const std::string& node, PowerOrders earlier) {
+  Power* const power = nodes.power(node);
+  const Power::Sent sent = power != nullptr ? power->take_sent() : Power::Sent();
+  earlier.has_cut = earlier.has_cut || sent.has_cut;
+  if (sent.orders == 0) return earlier;
+  const Nanos left = sent.last_at + nodes.cluster().scaled(kPowerOrderMax) - steady_now();
+  earlier.sent += sent.orders;
+  earlier.due_s = unix_now_s() + std::chrono::ceil<std::chrono::seconds>(left).count();
+  return earlier;
 }
 
-bool has_gone_off(const NodeSet& nodes, const UndoEntry& entry, const std::stop_token& stop) {
-  if (entry.watched_until_s == 0) return false;
-  if (const auto has_power = is_on(nodes, entry.node, stop)) return !*has_power;
-  // The power control may fail for longer than the watch lasts, so the node's silence counts too.
-  const Deadline deadline = Deadline::after(nodes.cluster().scaled(kAskIfOnMax));
-  return !Executor(nodes).boot_id(entry.node, deadline, stop) && !stop.stop_requested();
+Result<bool> has_power(const NodeSet& nodes, const std::string& node, const std::stop_token& stop) {
+  Power* power = nodes.power(node);
+  if (power == nullptr) return fail_at(Errc::unsupported, node, "this node has no power control");
+  return power->is_on(Deadline::after(nodes.cluster().scaled(kAskIfOnMax)), stop);
 }
 
 void keep_nodes_on(const NodeSet& nodes, std::vector<UndoEntry> undos,
                    const std::stop_token& stop) {
-  std::erase_if(undos, [](const UndoEntry& entry) {
-    return !uses_power_control(entry) || (entry.clean && entry.watched_until_s == 0);
-  });
+  std::erase_if(undos,
+                [](const UndoEntry& entry) { return entry.clean || !uses_power_control(entry); });
   Executor executor(nodes);
   while (!undos.empty() && sleep_until(Deadline::after(2 * kAskPowerAgain), stop))
     for (const UndoEntry& entry : undos)
-      if (is_on(nodes, entry.node, stop) == false)
+      if (has_power(nodes, entry.node, stop) == false)
         (void)executor.perform(SwitchPower{entry.node, SwitchPower::Operation::on, {}}, stop);
 }
 

@@ -78,11 +78,12 @@ Text single_failure(const LiveBoard& board) {
 Text why_not_steady(RunContext& run, const Text& trouble) {
   if (const Status open = check_no_maintenance(run.nodes, run.stop); !open)
     return {Msg::rec_postponed, {inner(message_of(open.error()))}};
-  Text why = look_at_users(run.nodes, reading_needs(run.cluster), LookWhen::before_fault, run.stop)
-                 .users.why;
-  if (why.id == Msg::users_no_service) why = {};
-  if (why.empty() && run.has_lost_link) why = Msg::users_link_was_down;
-  return {Msg::rec_not_steady, {inner(hides_the_service(why) ? why : clauses(why, trouble))}};
+  UsersState users =
+      look_at_users(run.nodes, reading_needs(run.cluster), LookWhen::before_fault, run.stop).users;
+  if (users.reason == UsersReason::no_service) users = {};
+  if (users.why.empty() && run.has_lost_link) users = users_because(UsersReason::link_was_down);
+  return {Msg::rec_not_steady,
+          {inner(users.is_hidden() ? users.why : clauses(users.why, trouble))}};
 }
 
 }  // namespace

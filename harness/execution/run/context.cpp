@@ -24,6 +24,15 @@ void RunContext::abort(const Text& why) {
   event(kinds::kAborted, put_message("why", why, {}));
 }
 
+void RunContext::set_emergency(const Text& why) {
+  if (emergency.exchange(!why.empty()) == !why.empty()) return;
+  event(kinds::kEmergency, put_message("why", why, {}));
+  if (why.empty())
+    progress.note("users are served again");
+  else
+    progress.warn("EMERGENCY: users are not served: " + why.english());
+}
+
 void RunContext::phase(std::string_view name, const std::string& text) {
   progress.phase(name, text);
   event(kinds::kPhase, {{"phase", name}});

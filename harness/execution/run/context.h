@@ -10,6 +10,7 @@
 #include "harness/execution/load/user_files.h"
 #include "harness/execution/run/preflight.h"
 #include "harness/execution/run/protection/files_at_risk.h"
+#include "harness/execution/run/recovery/order_watch.h"
 #include "harness/execution/run/recovery/redundancy.h"
 #include "harness/execution/run/recovery/service_care.h"
 #include "harness/execution/run/run_folder.h"
@@ -57,6 +58,7 @@ struct RunContext {
   std::atomic<bool> has_lost_link = false;  // nothing answered this machine for a while
   Threads watchers = {};
   Threads streams = {};  // the watchers that keep a command running on a node
+  CareSoFar care_so_far = {};
   std::optional<ServiceCare> care = {};
 
   // What has happened so far.
@@ -65,23 +67,31 @@ struct RunContext {
   std::atomic<int> next_fault_id = 0;
   std::atomic<int> next_aside_id = 1'000'000;  // of what only serves a fault
   std::atomic<int> next_step = 0;
-  std::atomic<bool> has_cut_a_copy = false;
   Mutex files_at_risk_mutex = {};
-  std::map<std::string, FilesAtRisk> files_at_risk = {};  // by node
+  std::map<std::string, ExposedFiles> files_at_risk = {};  // by node
   std::atomic<bool> touched = false;
   std::atomic<bool> aborted = false;
   std::map<std::string, std::string> boots = {};  // by node, as last read; see note_boots()
   bool owes_failback = false;
-  bool runbook_begun = false;
+  std::atomic<bool> runbook_begun = false;
   std::atomic<bool> runbook_failed = false;
   bool volume_is_dead = false;
   Redundancy redundancy = {};   // when the wait for it ended
   SteadyTime last_served = {};  // or last disturbed by us, if that was later
-  bool emergency = false;
+  std::atomic<bool> emergency = false;
+  // From here on the phases only read, so a recovery may run beside them.
+  std::atomic<bool> is_past_recovery = false;
+  std::atomic<bool> has_new_cut = false;  // a late one, after which the service may need its repair
+  Mutex healing_mutex = {};
+  Mutex nodes_mutex = {};
+  std::set<std::string> excused_nodes = {};  // a fault may restart them, or their failure is named
+  TimeNs nodes_seen_at = 0;
   Mutex unproven_mutex = {};
   std::vector<std::function<Status(Deadline)>> unproven =
       {};                     // each repeats an undo that has failed
   MountedVolume volume = {};  // only with a `household` or `capacity`
+
+  std::optional<OrderWatch> order_watch = {};  // its thread uses all of the above
 
   ~RunContext() {
     progress.watch(nullptr);
@@ -104,6 +114,7 @@ struct RunContext {
   // These report to the user and the history.
   void phase(std::string_view name, const std::string& text);
   void abort(const Text& why);
+  void set_emergency(const Text& why);  // empty: users are served
   void report_residue(const StateDifference& difference);
   StepReport step_report(std::string_view kind);  // records steps as events of `kind`
 };

@@ -98,7 +98,7 @@ Status prepare_together(RunContext& run, const PlannedStep& planned, std::vector
   if (step == 0) ERNSTFALL_CHECK(steady_still(run, planned, stop));
   if (const Status locked = run.nodes_lock->prove(run.stop); !locked)
     return fail(Errc::cancelled, "{}", to_string(locked.error()));
-  return check_no_guard_trouble(run);
+  return {};
 }
 
 // All begin at one stated moment: their scripts are on the nodes by then and wait for it.
@@ -242,7 +242,7 @@ void not_applied(RunContext& run, const std::string& fault, const Error& why,
     not_seen(run, text);
 }
 
-StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
+StepEnd carry_out(RunContext& run, const PlannedStep& planned, const StepRole& role,
                   const std::stop_token& stop) {
   std::vector<Target> targets;
   std::string intended;
@@ -266,6 +266,8 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
   const int step = run.next_step++;
   StepEnd end = StepEnd::held;
   ready = prepare_together(run, planned, targets, step, stop);
+  if (ready && role.wait_for_cue) ready = role.wait_for_cue(planned, stop);
+  if (ready) ready = check_no_guard_trouble(run);
   if (ready) ready = protection.begin(stop);
   // The flush may have taken minutes.
   if (ready && protection.began_at()) ready = check_no_guard_trouble(run);
@@ -284,6 +286,8 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     if (run.scenario.writes_to_service() && reach_of(planned.step).crashes &&
         !protection.began_at())
       run.board->wait_for_acknowledgement(Deadline::after(kAcknowledgementMax), stop);
+    excuse_targets(run, planned);
+    if (role.on_apply) role.on_apply();
     apply_together(run, targets, step, protection.began_at(), stop);
     for (const Target& target : targets) {
       if (target.outcome.confirmed) continue;
@@ -300,27 +304,36 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
                                 : "confirmed: the fault is in effect");
     const auto hold = [&](const std::stop_token& over) {
       rehearsal ? rehearsal->examine_copy(over)
-                : hold_fault(run, planned, lane, last_restart(targets), over);
+                : hold_fault(run, planned, role.is_attended, last_restart(targets), over);
     };
     if (!while_guarded(run, stop, hold)) end = StepEnd::stopped;
     for (const Target& target : targets)
       if (const auto held = run.injector->still_held(target.id, target.plan, stop); !held)
         not_seen(run, Text(Msg::rec_may_have_ended, {inner(message_of(held.error()))}));
   }
-  if (targets.front().outcome.begun) protection.note_outcome();
+  const bool has_begun = contains(
+      targets, [](const Target& one) { return one.outcome.begun; }, true);
+  if (has_begun) protection.note_outcome(targets.front().outcome.confirmed);
   const bool touched = std::any_of(targets.begin(), targets.end(),
                                    [](const Target& target) { return target.outcome.touched; });
   if (touched) {
     run.touched = true;
     run.phase("undo", rehearsal ? "removing the copy" : "ending " + planned.step.fault);
   }
+  // Users need not wait for the tidying up after a fault that has never begun.
+  bool are_let_in = !has_begun && protection.end(run.scenario.node_back_max);
   const bool is_undone = undo_together(run, targets);
+  const bool awaits_order = has_begun && watch_overdue_orders(run);
   // A node that has not come back is not waited for twice.
-  if (!protection.end(is_undone ? run.scenario.node_back_max : kLastTryMax) || !is_undone)
-    return StepEnd::dirty;
+  if (has_begun) are_let_in = protection.end(is_undone ? run.scenario.node_back_max : kLastTryMax);
+  if (!are_let_in || !is_undone) return StepEnd::dirty;
   if (touched)
     run.progress.note(rehearsal ? "confirmed: the copy is gone" : "confirmed: the fault is undone");
-  return stop.stop_requested() ? StepEnd::stopped : end;
+  // The order could arrive in the middle of the next fault.
+  const bool has_more = run.scenario.soak || run.scenario.is_series() || planned.step.repeat > 1 ||
+                        run.scenario.faults.size() > 1;
+  if (awaits_order && has_more) run.abort(Msg::end_order_unanswered);
+  return stop.stop_requested() || awaits_order ? StepEnd::stopped : end;
 }
 
 }  // namespace ernstfall

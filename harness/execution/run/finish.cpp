@@ -82,26 +82,31 @@ void end_watch(RunContext& run) {
   run.progress.watch(nullptr);
 }
 
+// This also waits for the recovery from a cut that has come meanwhile.
+void look_for_late_order(RunContext& run) {
+  run.order_watch->look({});
+}
+
+}  // namespace
+
+// A run that was taken over must not act through its own journal any more.
 void heal_own_run(RunContext& run) {
+  const std::lock_guard lock(run.healing_mutex);
   const auto healed = heal_run(run.folder,
                                {.by = Healer::run,
                                 .say = run.say,
                                 .world = &run.nodes.world(),
                                 .tell = run.options.on_emergency,
+                                .advise = run.options.advise,
+                                .own_journal = run.is_taken_over() ? nullptr : &*run.journal,
                                 .node_back_max = run.scenario.node_back_max},
                                run.stop);
   if (!healed) run.progress.warn(to_string(healed.error()));
-  if (healed && healed->clean() && std::exchange(run.emergency, false))
-    run.event(kinds::kEmergency, put_message("why", Text(), {}));
+  const JournalState owed = run.journal->state();
+  const UndoEntry* const service = owed.open(kServiceUndoId);
+  if (service == nullptr || service->state == Open::users_harmed)
+    run.set_emergency(service == nullptr ? Text() : service->problem);
 }
-
-// An order to cut the power may have arrived since the nodes were compared.
-void look_for_late_order(RunContext& run) {
-  const JournalState owed = read_journal(run.folder).value_or(JournalState());
-  if (owed.is_watched() && !owed.has_open_undo() && !run.stopped()) heal_own_run(run);
-}
-
-}  // namespace
 
 // What is left is journalled as an undo of its own: the run is dirty until `heal` finds no difference
 // any more.
@@ -110,21 +115,23 @@ void verify(RunContext& run) {
   for (const auto& undo_again : run.unproven)
     if (undo_again(run.within(kProveAgainMax)))
       run.progress.note("confirmed after all: the fault is undone");
+  if (!run.unproven.empty()) watch_overdue_orders(run);
   const auto leave = [&run](const Text& why) {
-    (void)run.journal->leave_open(residue_undo(), why, run.redundancy.pending);
+    run.journal->leave_open(residue_undo(),
+                            run.redundancy.pending ? Open::waits_for_resync : Open::failed, why);
   };
-  const auto journal = read_journal(run.folder);
-  if (!journal) return leave(message_of(journal.error()));
+  const JournalState journal = run.journal->state();
   if (run.redundancy.pending) return leave(run.redundancy.trouble);
-  if (journal->open(UndoEntry::Stage::restore) != nullptr)
+  if (journal.open(UndoEntry::Stage::restore) != nullptr)
     return leave(clauses(run.redundancy.trouble, Msg::end_not_compared));
+  run.is_past_recovery = true;
   run.phase("verify", "comparing every node with its state before the run");
   // Users may be served before the API is up again, or before the watch next tries it.
   const Deadline heard = run.within(run.emergency ? Nanos() : kKubernetesBackMax);
   while (run.board->tally().misses_kubernetes && !heard.expired())
     if (!sleep_until(heard.at_most(kLookPeriod), run.stop)) break;
   const std::vector<StateDifference> differences =
-      wait_until_same(run.nodes, journal->before(), Footprint(run.cluster, journal->undos),
+      wait_until_same(run.nodes, journal.before(), Footprint(run.cluster, journal.undos),
                       run.within(run.emergency ? Nanos() : kStartStateMax), {}, run.say);
   std::vector<std::string> ours;
   for (const StateDifference& difference : differences) {
@@ -139,11 +146,16 @@ void verify(RunContext& run) {
 
 // An undo that is still open has had its time, and is left to the keeper.
 void heal_the_rest(RunContext& run) {
-  const JournalState owed = read_journal(run.folder).value_or(JournalState());
-  const bool was_late = !run.unproven.empty() || owed.is_watched();
+  run.is_past_recovery = true;
+  look_for_late_order(run);
+  if (run.touched || run.aborted) name_real_failures(run);
+  const JournalState owed = run.journal->state();
+  const UndoEntry* const failback = owed.open(UndoEntry::Stage::restore);
+  const bool was_late = !run.unproven.empty() || owed.is_watched() || owed.late_cut ||
+                        (failback != nullptr && failback->state == Open::owed);
   const bool can_go_on = owed.has_open_undo() && !owed.is_pending() && !run.stopped() &&
                          owed.open(UndoEntry::Stage::fault) == nullptr;
-  const bool is_stranded = run.emergency && owed.open(UndoEntry::Stage::restore) != nullptr;
+  const bool is_stranded = run.emergency && failback != nullptr;
   if (run.is_taken_over())
     run.event(kinds::kAborted, put_message("why", Msg::end_taken_over, {}));
   else if (!can_go_on || !(was_late || is_stranded))
@@ -170,6 +182,7 @@ void collect(RunContext& run) {
   if (const auto audit = run.traffic->audit(read_by, run.stop, run.say); !audit)
     run.progress.warn("audit: " + to_string(audit.error()));
   look_for_late_order(run);
+  if (!run.service_stable() && !run.stopped()) name_real_failures(run);
   if (!reads_alone) end_watch(run);
   const Thread logs(
       [&run] { collect_logs(run.nodes, run.folder, run.within(kCollectMax), run.stop); });
@@ -181,7 +194,7 @@ void collect(RunContext& run) {
   const auto removed =
       may_leave_files(run) ? run.traffic->cleanup(run.within(cleanup_max)) : Status();
   if (removed) {
-    (void)run.journal->record("files-removed", json::object());
+    run.journal->note(Record::files_removed);
     return;
   }
   run.progress.warn("the run's files are still there: " + to_string(removed.error()));
@@ -190,6 +203,7 @@ void collect(RunContext& run) {
 
 Status close_run(RunContext& run) {
   // Everything that writes into the history ends before it is closed.
+  run.order_watch.reset();
   run.watchers.stop();
   run.metric.reset();
   run.clocks.reset();
@@ -199,11 +213,13 @@ Status close_run(RunContext& run) {
   if (const std::string left = run.nodes_lock->release(); !left.empty())
     run.progress.warn("the lock of the cluster was not given back everywhere, and runs out: " +
                       left);
-  (void)run.journal->record("lock-released", json::object());
+  run.journal->note(Record::lock_released);
   const Status closed = run.board->close();
-  ERNSTFALL_CHECK(run.journal->record("run-end", json::object()));
+  run.journal->note(Record::run_end);
+  // The keeper takes a journal without its end for that of a run that has died, and heals it.
+  ERNSTFALL_CHECK(run.journal->catch_up());
   retire_journal(run);
-  if (needs_keeper(read_journal(run.folder).value_or(JournalState())))
+  if (needs_keeper(run.journal->state()))
     run.progress.warn("the supervisor stays until the cluster is whole; see " +
                       (run.folder / "keeper.log").string());
   else
@@ -212,8 +228,7 @@ Status close_run(RunContext& run) {
 }
 
 void retire_journal(RunContext& run) {
-  if (const auto state = read_journal(run.folder); state && state->owes_nothing())
-    run.journal->retire();
+  if (run.journal->state().owes_nothing()) run.journal->retire();
 }
 
 }  // namespace ernstfall

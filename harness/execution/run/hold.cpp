@@ -6,6 +6,7 @@
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/stored.h"
+#include "harness/input/cluster/step.h"
 
 namespace ernstfall {
 namespace {
@@ -157,19 +158,62 @@ void run_operator(RunContext& run, const std::stop_token& stop) {
   if (done) wait_after_runbook(run, stop);
 }
 
-void attend_fault(RunContext& run, const PlannedStep& planned, int lane,
+// A Primary that is only slow fails the probes too, so it also counts while its standby follows it.
+bool primary_serves(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
+  const std::string primary = run.plan.state.primary();
+  const FaultPlan* const on_primary = find_by(planned.plans, &FaultPlan::node, primary);
+  if (primary.empty() || !run.cluster.service ||
+      run.board->promoted_since(run.steady_at, {primary}) ||
+      (on_primary != nullptr && on_primary->node_fate == NodeFate::off))
+    return false;
+  const bool are_users_served = watches_service(run.scenario)
+                                    ? !run.board->service_troubled_since()
+                                    : !users_are_cut_off(run.nodes, run.journal->state(), stop);
+  if (are_users_served) return true;
+  const auto promotes = [](const RemoteAction& step) {
+    return parse_step(step.argv).does(StepAction::promote);
+  };
+  const auto& steps = run.plan.operator_steps;
+  const auto promotion = std::ranges::find_if(steps, promotes);
+  // A step before the promotion may stop the Primary, or fence it.
+  if (promotion != steps.begin() || promotion == steps.end()) return false;
+  const ClusterFacts now = observe_replicas(run.nodes, {primary}, stop);
+  const DrbdNodeState* const replica = now.replica(primary);
+  return replica != nullptr && replica->role == "Primary" && replica->fully_redundant();
+}
+
+// False: there is nothing to do before the fault ends.
+bool wait_until_needed(RunContext& run, const PlannedStep& planned, Deadline until,
+                       const std::stop_token& stop) {
+  if (!primary_serves(run, planned, stop)) return true;
+  run.progress.note("the Primary still serves, so the operator waits");
+  const std::uint64_t requests = run.undo_requests();
+  const auto is_needed = [&] {
+    const TimeNs noticed = run.board->service_troubled_since().value_or(0);
+    return Nanos(run.clock.now() - noticed) >=
+               run.scenario.attended.value_or(Operator()).reaction &&
+           !primary_serves(run, planned, stop);
+  };
+  while (!until.expired() && run.undo_requests() == requests &&
+         sleep_until(until.at_most(std::chrono::seconds(1)), stop))
+    if (is_needed()) return may_take_over(run, stop);
+  return false;
+}
+
+void attend_fault(RunContext& run, const PlannedStep& planned, bool is_attended,
                   std::optional<Deadline> restarts_at, const std::stop_token& stop) {
   const FaultStep& step = planned.step;
   const TimeNs confirmed_at = run.clock.now();
   if (run.clocks) run.clocks->ask_soon("a fault took effect");
   Hold hold(run, planned, planned.plans.front().ends_by_itself ? std::nullopt : restarts_at);
-  if (run.scenario.attended && lane == 0 && !run.runbook_begun) {
+  if (run.scenario.attended && is_attended && !run.runbook_begun) {
     run.phase("hold", fmt::format("the operator reacts after {}",
                                   format_duration(run.scenario.attended->reaction)));
     const SteadyTime reacts = run.clock.steady(confirmed_at) + run.scenario.attended->reaction;
     // The guard looks within the reaction time, so that it adds nothing to the outage.
     if (sleep_until(Deadline::at(reacts - std::chrono::seconds(1)), stop) &&
-        may_take_over(run, stop) && sleep_until(Deadline::at(reacts), stop))
+        may_take_over(run, stop) && sleep_until(Deadline::at(reacts), stop) &&
+        wait_until_needed(run, planned, hold.as_written(), stop))
       run_operator(run, stop);
   } else if (planned.plans.front().ends_by_itself) {
     run.phase("hold", fmt::format("it is left alone for up to {}", format_duration(step.hold)));
@@ -194,10 +238,10 @@ void attend_fault(RunContext& run, const PlannedStep& planned, int lane,
 
 }  // namespace
 
-void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
+void hold_fault(RunContext& run, const PlannedStep& planned, bool is_attended,
                 std::optional<Deadline> restarts_at, const std::stop_token& stop) {
   const std::uint64_t requests = run.undo_requests();
-  attend_fault(run, planned, lane, restarts_at, stop);
+  attend_fault(run, planned, is_attended, restarts_at, stop);
   while (restarts_at && !restarts_at->expired() && run.undo_requests() == requests)
     if (!sleep_until(restarts_at->at_most(kLookPeriod), stop)) return;
 }

@@ -1,14 +1,16 @@
 // injection: decides when each fault of a scenario begins.
 //
 //   lane 0     every step without `at`, in file order
-//   lane 1...  one for each step with `at`, begun that long after the first lane
+//   lane 1...  one for each step with `at`, begun that long after the first fault; see cues.h
 //
 // When a fault is not confirmed, or the run is stopped, every lane ends its hold and undoes its fault.
 // A soak has `at_once` lanes that follow its schedule. It skips what a guard refuses, and goes on after
 // a fault that was not confirmed.
 
+#include "harness/execution/run/cues.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/phases.h"
+#include "harness/execution/run/protection/protection.h"
 #include "harness/execution/run/watchers/mounts.h"
 #include "harness/foundation/core/threads.h"
 #include "harness/foundation/lang/stored.h"
@@ -73,7 +75,7 @@ bool run_soak_entry(RunContext& run, Holding& holding, const SoakEntry& entry,
     run.abort(Text(Msg::rec_not_applied, {entry.step.fault, inner(message_of(planned.error()))}));
     return false;
   }
-  const StepEnd result = carry_out(run, *planned, entry.lane, end.get_token());
+  const StepEnd result = carry_out(run, *planned, {}, end.get_token());
   const std::lock_guard lock(holding.mutex);
   std::erase_if(holding.steps,
                 [&](const PlannedStep& step) { return step.step.at == planned->step.at; });
@@ -104,9 +106,22 @@ void run_soak(RunContext& run, std::stop_source& end) {
     lanes.emplace_back([&, lane] { run_soak_lane(run, holding, *schedule, lane, over, end); });
 }
 
+void run_lanes(RunContext& run, std::stop_source& end) {
+  std::vector<PlannedStep> steps = run.plan.faults;
+  Cues cues(run);
+  std::vector<Thread> beside;
+  for (std::size_t i = 0; i < steps.size(); ++i)
+    if (steps[i].step.at)
+      beside.emplace_back([&, i] {
+        if (cues.wait_to_prepare(i, end.get_token())) run_step(run, steps[i], cues.role_of(i), end);
+      });
+  for (std::size_t i = 0; i < steps.size(); ++i)
+    if (!run.plan.faults[i].step.at) run_step(run, steps[i], cues.role_of(i), end);
+}
+
 }  // namespace
 
-void run_step(RunContext& run, PlannedStep& planned, int lane, std::stop_source& end) {
+void run_step(RunContext& run, PlannedStep& planned, StepRole role, std::stop_source& end) {
   const std::stop_token stop = end.get_token();
   for (int round = 0; round < planned.step.repeat; ++round) {
     if (round > 0) sleep_until(Deadline::after(planned.step.pause), stop);
@@ -114,8 +129,9 @@ void run_step(RunContext& run, PlannedStep& planned, int lane, std::stop_source&
     const Status allowed = wait_until_allowed(run, planned, stop);
     if (!allowed) not_applied(run, planned.step.fault, allowed.error(), stop);
     // A run whose fault failed proves nothing more: the other lanes end as well.
-    if (!allowed || carry_out(run, planned, lane, stop) != StepEnd::held) end.request_stop();
+    if (!allowed || carry_out(run, planned, role, stop) != StepEnd::held) end.request_stop();
     planned.planned_for.clear();  // a mark is never used twice, so each round has its own plan
+    role = {.is_attended = role.is_attended};
   }
 }
 
@@ -137,19 +153,11 @@ void inject_faults(RunContext& run) {
   std::stop_source end;
   const std::stop_callback forward(run.stop, [&end] { end.request_stop(); });
   if (!run.scenario.attended && !run.plan.restore_steps.empty() && !plan_failback(run)) return;
+  if (!get_ready_for_protection(run, end.get_token())) return;
   if (run.scenario.watches_resets()) note_boots(run, run.stop);
   if (run.scenario.soak) return run_soak(run, end);
   if (run.scenario.is_series()) return run_series(run, end);
-  std::vector<PlannedStep> steps = run.plan.faults;
-  std::vector<Thread> beside;
-  for (PlannedStep& planned : steps)
-    if (planned.step.at)
-      beside.emplace_back([&, lane = static_cast<int>(beside.size()) + 1] {
-        if (sleep_until(Deadline::after(*planned.step.at), end.get_token()))
-          run_step(run, planned, lane, end);
-      });
-  for (PlannedStep planned : run.plan.faults)
-    if (!planned.step.at) run_step(run, planned, 0, end);
+  run_lanes(run, end);
 }
 
 }  // namespace ernstfall

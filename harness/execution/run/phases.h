@@ -20,8 +20,16 @@ bool hold_baseline(RunContext& run);
 // injection.cpp. Returns when every applied fault has been undone or found dirty.
 void inject_faults(RunContext& run);
 
+// What sets a step apart from the others of its scenario.
+struct StepRole {
+  bool is_attended = true;  // the operator, if there is one, reacts to it
+  // Between its preparation and its first touch. After an error it is not applied.
+  std::function<Status(const PlannedStep&, const std::stop_token&)> wait_for_cue = {};
+  std::function<void()> on_apply = {};
+};
+
 // One step with its repetitions; ends the other lanes if it fails. `planned` is left as last taken.
-void run_step(RunContext& run, PlannedStep& planned, int lane, std::stop_source& end);
+void run_step(RunContext& run, PlannedStep& planned, StepRole role, std::stop_source& end);
 
 // series.cpp
 void run_series(RunContext& run, std::stop_source& end);
@@ -30,7 +38,7 @@ void note_boots(RunContext& run, const std::stop_token& stop);  // waits for nod
 // fault_step.cpp. Prepares, applies, holds and undoes one step. `held` means held in full, then
 // undone; the others are worse, `dirty` worst of all.
 enum class StepEnd { held, not_seen, stopped, dirty };
-StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
+StepEnd carry_out(RunContext& run, const PlannedStep& planned, const StepRole& role,
                   const std::stop_token& stop);
 // Undoes what only serves a fault, or leaves it to verify().
 Status undo_aside(RunContext& run, int id, const FaultPlan& plan, Deadline by);
@@ -41,9 +49,9 @@ bool while_guarded(RunContext& run, const std::stop_token& stop,
 void not_applied(RunContext& run, const std::string& fault, const Error& why,
                  const std::stop_token& stop);
 
-// hold.cpp. Waits while a fault is in effect; on lane 0 the operator may follow the runbook meanwhile.
+// hold.cpp. Waits while a fault is in effect; if it `is_attended`, the operator follows the runbook.
 // A timed crash is held until `restarts_at`, neither longer nor shorter.
-void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
+void hold_fault(RunContext& run, const PlannedStep& planned, bool is_attended,
                 std::optional<Deadline> restarts_at, const std::stop_token& stop);
 
 // user_load.cpp. The scenario's `household`, until `until`, or its `capacity`. False: it ended early.
@@ -60,7 +68,17 @@ void restore(RunContext& run);          // the runbook's failback, if that is sa
 bool fail_back(RunContext& run);        // its steps; the canary stays paused. False: one has failed
 void serve_users(RunContext& run);      // repairs the service if need be, or declares an emergency
 
+// lost_nodes.cpp: nodes that go down without the scenario asking for it.
+Status prepare_order_watch(RunContext& run);
+// After a step's undo, and before users are let in again. True: a node is watched from now on, and
+// no further fault may begin.
+bool watch_overdue_orders(RunContext& run);
+void excuse_targets(RunContext& run, const PlannedStep& planned);
+// Names each node that has restarted or is away, although no fault can have caused that.
+void name_real_failures(RunContext& run);
+
 // finish.cpp
+void heal_own_run(RunContext& run);
 void verify(RunContext& run);
 void heal_the_rest(RunContext& run);  // if the phases before it could not make the cluster whole
 void collect(RunContext& run);

@@ -15,6 +15,7 @@
 #include "harness/execution/run/timing/recovery_settings.h"
 #include "harness/execution/run/timing/timeouts.h"
 #include "harness/execution/run/traffic/traffic.h"
+#include "harness/execution/suite/timetable.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/units.h"
@@ -52,6 +53,10 @@ std::string silent_api(const NodeFacts& node) {
   return std::string(trim(said.substr(kSilentApi.size())));
 }
 
+bool awaits_order(const std::string& units) {
+  return units.find(kFlushUnit) != std::string::npos;
+}
+
 Status check_health(const ClusterFacts& state, const Cluster& cluster) {
   for (const NodeFacts& node : state.nodes)
     if (const std::string owner = node.word("lock").value_or(""); !owner.empty())
@@ -64,6 +69,12 @@ Status check_health(const ClusterFacts& state, const Cluster& cluster) {
     for (const NodeFacts& node : state.nodes)
       if (const std::string left = node.word(section).value_or(""); !left.empty())
         trouble += "\n  " + node.node + ": left by an earlier run: " + left + by_heal;
+  for (const NodeFacts& node : state.nodes)
+    if (node.text("units").map(awaits_order) == true)
+      trouble += fmt::format(
+          "\n  {}: an earlier run's order to cut a node's power may still arrive; wait for up to "
+          "{}, or if it cannot: ernstfall heal RUN --accept REASON",
+          node.node, format_roughly(kLateOrderMax));
   for (const NodeFacts& node : state.nodes)
     if (const std::string unit = starting_kubernetes(node); !unit.empty())
       trouble += "\n  " + node.node + ": Kubernetes is still starting (" + unit + ")";
@@ -364,8 +375,10 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
                                   format_duration(dead_man)));
     }
   if (scenario.attended) {
-    text += fmt::format("operator, {} after the fault:\n",
-                        format_duration(scenario.attended->reaction));
+    text += fmt::format("operator, {} after {}:\n", format_duration(scenario.attended->reaction),
+                        scenario.faults.size() > 1
+                            ? scenario.faults[attended_step(scenario, result.state.cluster)].fault
+                            : "the fault");
     for (const RemoteAction& step : result.operator_steps) add("run", describe(Action(step)));
     text += "operator, when redundancy is back:\n";
   } else if (!result.restore_steps.empty()) {

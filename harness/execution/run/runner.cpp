@@ -128,16 +128,16 @@ Result<PreflightResult> settled_preflight(const NodeSet& nodes, const Scenario& 
 tl::unexpected<Error> with_users_state(const Error& error, const NodeSet& nodes,
                                        const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
-  Text why;
+  UsersState users;
   if (is_missed_answer(error))
-    why = look_at_users(nodes, reading_needs(cluster), LookWhen::node_is_silent, stop).users.why;
+    users = look_at_users(nodes, reading_needs(cluster), LookWhen::node_is_silent, stop).users;
   // One more refused login might get this machine banned.
   if (error.code == Errc::auth && cluster.has_web_service() &&
       error.where.starts_with(cluster.service->url))
-    why = {Msg::users_login_refused, {std::to_string(kUnauthorized)}};
-  if (why.empty() || why.id == Msg::users_no_service || stop.stop_requested())
+    users = users_because(UsersReason::login_refused, {std::to_string(kUnauthorized)});
+  if (users.why.empty() || users.reason == UsersReason::no_service || stop.stop_requested())
     return tl::unexpected(error);
-  return fail_with(error.code, clauses(why, to_string(error)));
+  return fail_with(error.code, clauses(users.why, to_string(error)));
 }
 
 // A probe gives up its first upload too soon to tell a slow service from a broken one.

@@ -48,10 +48,12 @@ struct RunOptions {
   // Number of requests to undo the active faults now and continue the scenario. Requests made while
   // no fault is active are dropped. Unset: no requests possible.
   std::function<std::uint64_t()> undo_requests = {};
-  std::optional<Nanos> outage_left = {};  // of a night's budget: limits the wait for a failover
+  std::optional<Nanos> outage_left = {};  // of a night's budget; see outage_budget()
   EarlierRuns earlier = {};               // for the price
   // Called as soon as the run knows that users are not served and it cannot help it.
   TellOwner on_emergency = {};
+  Language language = Language::english;  // in which the keeper tells the owner
+  Adviser advise = no_first_aid;
   // A guard from a higher layer, asked after the preflight's own.
   std::function<Status(const NodeSet&, const Scenario&, const PreflightResult&,
                        const std::stop_token&)>

@@ -114,7 +114,7 @@ class Series {
     run_.event(kinds::kSeriesStep, fields);
     run_.progress.note("step " + number);
     planned.planned_for.clear();
-    run_step(run_, planned, 0, end_);
+    run_step(run_, planned, {}, end_);
     if (stop_.stop_requested()) return {};
     const Text trouble = wait_for_aftermath();
     if (stop_.stop_requested()) return {};

@@ -12,19 +12,30 @@
 namespace ernstfall {
 namespace {
 
-constexpr Nanos kStableAfterStopMax = std::chrono::seconds(10);   // scaled
-constexpr Nanos kStableAfterReturnMax = std::chrono::minutes(2);  // scaled
+constexpr Nanos kStableAfterStopMax = std::chrono::seconds(10);    // scaled
+constexpr Nanos kStableAfterReturnMax = std::chrono::minutes(2);   // scaled
+constexpr Nanos kLookInEmergencyEvery = std::chrono::seconds(30);  // scaled
 
-// Journalled first: the run stays dirty until `heal` has seen users served.
-void declare_emergency(RunContext& run, const Text& why) {
+UsersOutcome care_for_users(RunContext& run, Deadline left_alone) {
+  if (run.has_new_cut.exchange(false)) run.care_so_far = {};
+  return run.care->ensure_served(left_alone, {});
+}
+
+// An emergency is journalled first: the run stays dirty until somebody has seen users served.
+void conclude(RunContext& run, const UsersOutcome& outcome) {
   if (run.is_taken_over()) return;
-  if (needs_another_look(why)) (void)run.journal->leave_open(service_undo(), why, false);
-  if (hides_the_service(why)) return run.abort(why);
-  if (std::exchange(run.emergency, true)) return;
-  (void)run.journal->leave_open(service_undo(), why, false);
-  run.event(kinds::kEmergency, put_message("why", why, {}));
-  run.progress.warn("EMERGENCY: users are not served: " + why.english());
-  raise_emergency(*run.journal, run.options.on_emergency, why);
+  if (outcome.users.are_harmed()) name_real_failures(run);
+  if (outcome.users.are_harmed() || outcome.users.are_served())
+    run.set_emergency(outcome.users.are_harmed() ? outcome.text() : Text());
+  settle_with_users(run.nodes, *run.journal, run.options.on_emergency, outcome);
+  if (outcome.users.is_hidden()) run.abort(outcome.text());
+}
+
+UsersState users_behind(const Text& probes_trouble) {
+  if (probes_trouble.empty()) return {Users::served};
+  UsersState users = users_named_in(probes_trouble).value_or(UsersState{Users::cut_off});
+  users.why = probes_trouble;
+  return users;
 }
 
 // The watch says for free whether it is worth asking for stranded pods.
@@ -47,7 +58,7 @@ class Settling {
     run_.last_served = steady_now();
     run_.care->repair_after(repair_waits_.after_undo);
     const Thread power([this](const std::stop_token& settled) {
-      keep_nodes_on(run_.nodes, read_journal(run_.folder).value_or(JournalState()).undos, settled);
+      keep_nodes_on(run_.nodes, run_.journal->state().undos, settled);
     });
     replicas_.emplace([this] { return follow_replicas(); });
     const Text gave_up = follow_service();
@@ -94,16 +105,21 @@ class Settling {
     run_.traffic->stop_load();
   }
 
-  // False if users are not served, and the repair steps cannot change that.
-  bool look_after_users() {
-    if (!run_.touched || !Deadline::at(run_.last_served + run_.care->grace()).expired())
-      return true;
-    const Text trouble = run_.care->ensure_served(Deadline::after({}), {});
-    if (trouble.empty()) run_.last_served = steady_now();
+  // False if users are not served, and neither the repair steps nor more time can change that.
+  bool look_after_users(bool stable) {
+    const bool is_due =
+        is_waiting_ ? stable || replicas_are_done() || next_look_.expired()
+                    : run_.touched && Deadline::at(run_.last_served + run_.care->grace()).expired();
+    if (!is_due) return true;
+    const bool was_whole = replicas_are_done();
+    const UsersOutcome outcome = care_for_users(run_, Deadline::after({}));
+    if (outcome.is_well()) run_.last_served = steady_now();
     // After a runbook that failed halfway, its failback may still cure this.
-    else if (!run_.runbook_begun || !replicas_are_done())
-      declare_emergency(run_, trouble);
-    return trouble.empty();
+    if (outcome.is_well() || !run_.runbook_begun || !replicas_are_done()) conclude(run_, outcome);
+    // A node that is away may return while the replicas are waited for.
+    is_waiting_ = outcome.aid.may_pass && !was_whole;
+    next_look_ = run_.within(kLookInEmergencyEvery);
+    return outcome.is_well() || is_waiting_;
   }
 
   bool replicas_are_done() const { return replicas_->is_ready(); }
@@ -129,11 +145,14 @@ class Settling {
       // A failover that failed halfway has left a mess, which only the failback clears.
       if (run_.runbook_failed && !stable && replicas_are_done() && brief.expired()) break;
       if (!stable) rescue_stranded_pods(run_);
-      const bool was_repaired = run_.care->has_repaired();
-      if (!look_after_users()) return Msg::rec_not_stable_again;
+      const std::pair tried(run_.care_so_far.has_repaired, run_.care_so_far.first_aids);
+      const bool was_waiting = is_waiting_;
+      if (!look_after_users(stable)) return Msg::rec_not_stable_again;
       // The probes have yet to see the repaired service stable.
-      if (run_.care->has_repaired() != was_repaired) deadline = Deadline::after(patience_);
-      if (!replicas_are_done()) continue;
+      if (was_waiting ||
+          tried != std::pair(run_.care_so_far.has_repaired, run_.care_so_far.first_aids))
+        deadline = Deadline::after(patience_);
+      if (!replicas_are_done() || is_waiting_) continue;
       if (run_.stopped() ? stable || brief.expired() : stable && seen.expired()) break;
       if (deadline.expired()) return Msg::rec_not_stable_again;
       if (!volumes) volumes.emplace(run_.nodes);
@@ -152,6 +171,8 @@ class Settling {
   std::atomic<bool> is_long_ = false;
   std::atomic<bool> must_end_ = false;
   bool eased_ = false;
+  bool is_waiting_ = false;  // with users cut off, for a node or a link
+  Deadline next_look_ = Deadline::after({});
   std::optional<Task<Redundancy>> replicas_;
 };
 
@@ -166,11 +187,7 @@ void settle(RunContext& run) {
 }
 
 bool plan_failback(RunContext& run) {
-  UndoEntry undo;
-  undo.id = kRunbookUndoId;
-  undo.stage = UndoEntry::Stage::restore;
-  undo.what = "the failback";
-  undo.undo.assign(run.plan.restore_steps.begin(), run.plan.restore_steps.end());
+  const UndoEntry undo = failback_undo(run.plan.restore_steps);
   const Status planned = store_whole_failback(run.folder, run.plan.restore_steps).and_then([&] {
     return run.injector->plan_undo(undo);
   });
@@ -185,15 +202,13 @@ bool has_moved(const RunContext& run) {
 
 // Not stoppable: a cluster left on its standby node is not where it started.
 void restore(RunContext& run) {
-  if (!run.owes_failback) return;
-  if (!run.runbook_begun && (!run.touched || !has_moved(run))) {
-    (void)run.journal->record("clean", {{"id", kRunbookUndoId}, {"by", "nothing has moved"}});
-    return;
-  }
+  const JournalState owed = run.journal->state();
+  const UndoEntry* const failback = owed.open(kRunbookUndoId);
+  if (failback == nullptr) return;
+  if (!run.runbook_begun && (!run.touched || !has_moved(run)))
+    return run.journal->note(Record::clean, clean_record(kRunbookUndoId, "nothing has moved"));
   if (!run.redundancy.trouble.empty()) {
-    UndoEntry failback;
-    failback.id = kRunbookUndoId;
-    (void)run.journal->leave_open(failback, Msg::end_way_back_waits, run.redundancy.pending);
+    run.journal->leave_open(*failback, run.redundancy.state(), Msg::end_way_back_waits);
     run.progress.warn(Text(Msg::end_way_back_waits).english());
     return;
   }
@@ -209,7 +224,7 @@ bool fail_back(RunContext& run) {
   const Nanos patience = run.cluster.scaled(kStableAfterReturnMax);
   const Status back = take_failback(run.nodes, *run.journal, patience,
                                     run.step_report(kinds::kOperatorRestore), {});
-  run.care->allow_another_repair();
+  run.care_so_far = {};  // the service has moved, and may need another repair
   if (!back) {
     run.progress.warn("the failback did not end: " + to_string(back.error()));
     // Its first steps stopped the service, which nothing starts again by itself.
@@ -225,20 +240,17 @@ bool fail_back(RunContext& run) {
 }
 
 void serve_users(RunContext& run) {
-  if (!run.touched || run.emergency) return;
-  const Nanos grace = run.volume_is_dead ? Nanos() : run.care->grace();
-  Text trouble = run.care->ensure_served(Deadline::at(run.last_served + grace), {});
+  if (!run.touched) return;
+  const Nanos grace = run.volume_is_dead || run.emergency ? Nanos() : run.care->grace();
+  UsersOutcome outcome = care_for_users(run, Deadline::at(run.last_served + grace));
   // The scenario's own probes may ask for something else.
   const TimeNs now = run.clock.now();
-  if (trouble.empty() &&
+  if (outcome.is_well() &&
       Nanos(now - run.board->service_down_since().value_or(now)) >=
           run.cluster.scaled(run.scenario.settle_max) &&
       !run.wait_until_stable(run.within(kStableAfterStopMax + run.scenario.stable), {}))
-    trouble = run.board->service_trouble(run.clock.now(), 0);
-  if (trouble.empty())
-    call_off_emergency(*run.journal, run.options.on_emergency);
-  else
-    declare_emergency(run, trouble);
+    outcome.users = users_behind(run.board->service_trouble(run.clock.now(), 0));
+  conclude(run, outcome);
 }
 
 }  // namespace ernstfall

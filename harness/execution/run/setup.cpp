@@ -23,7 +23,8 @@ using std::chrono::seconds;
 // With `restarts`, also blocks kured's node restarts.
 Status lock_nodes(RunContext& run, bool restarts) {
   const std::string owner = lock_owner(run.id());
-  ERNSTFALL_CHECK(run.journal->record("lock-planned", {{"owner", owner}, {"reboots", restarts}}));
+  ERNSTFALL_CHECK(
+      run.journal->record(Record::lock_planned, {{"owner", owner}, {"reboots", restarts}}));
   run.nodes_lock.emplace(run.nodes, owner);
   Status locked = run.nodes_lock->acquire(run.stop);
   if (!locked && locked.error().code == Errc::refused) locked.error().code = Errc::busy;
@@ -97,12 +98,12 @@ Status note_what_works(RunContext& run) {
   if (works.health || works.uploads)
     if (const auto product = ask_product(run.nodes, run.stop); !product.empty())
       run.event(kinds::kProduct, product);
-  ERNSTFALL_CHECK(run.journal->record("service-answered",
+  ERNSTFALL_CHECK(run.journal->record(Record::service_answered,
                                       {{"health", works.health}, {"uploads", works.uploads}}));
-  ERNSTFALL_TRY(JournalState state, read_journal(run.folder));
-  run.care.emplace(run.nodes, *run.journal, std::move(state),
-                   run.cluster.scaled(run.scenario.settle_max),
-                   run.step_report(kinds::kOperatorRepair), run.say);
+  run.care.emplace(
+      run.nodes, *run.journal, run.journal->state(), run.cluster.scaled(run.scenario.settle_max),
+      ServiceCare::Helpers{run.step_report(kinds::kOperatorRepair), run.say, run.options.advise},
+      run.care_so_far);
   run.care->on_turned_away([&run](const Sight& here) { record_turned_away(run, here); });
   return {};
 }
@@ -111,7 +112,7 @@ Status start_traffic(RunContext& run) {
   ERNSTFALL_TRY(const bool watches_logins, can_watch_logins(run));
   if (may_leave_files(run))
     ERNSTFALL_CHECK(
-        run.journal->record("files-planned", {{"canary_paths", canary_paths(run.scenario)}}));
+        run.journal->record(Record::files_planned, {{"canary_paths", canary_paths(run.scenario)}}));
   ERNSTFALL_TRY(run.fitted, fit_rates(run.nodes, run.scenario, run.id(), *run.board, run.source,
                                       run.stop, run.say));
   if (watches_logins) run.fitted.probes.push_back(login_probe(run));
@@ -153,12 +154,13 @@ Status open_run(RunContext& run) {
   ERNSTFALL_TRY(run.journal, Journal::open(run.folder));
   std::error_code no_path;
   ERNSTFALL_CHECK(run.journal->record(
-      "run-begin",
+      Record::run_begin,
       {{"run_id", run.id()},
        {"cluster", run.cluster.name},
+       {"language", language_code(run.options.language)},
        {"cluster_file", std::filesystem::absolute(run.cluster.source, no_path).string()}}));
   ERNSTFALL_CHECK(run.journal->record(
-      "initial-state",
+      Record::initial_state,
       {{"state", state_to_json(run.plan.state).dump()}, {"found", run.plan.found}}));
   ERNSTFALL_CHECK(
       write_file_atomic(run.folder / kInventoryFile, inventory_text(run.plan.inventory)));
@@ -195,12 +197,13 @@ Status prepare_run(RunContext& run) {
   const auto is_in_charge = [&run] { return !run.is_taken_over(); };
   run.nodes.only_while(is_in_charge);
   run.journal->only_while(is_in_charge);
-  run.injector->on_overdue([&run](const Text& why) {
+  const auto overdue = [&run](const Text& why) {
     run.progress.warn(why.english() + "; trying again");
-    const auto state = read_journal(run.folder);
-    if (state && users_are_cut_off(run.nodes, *state, {}))
+    if (users_are_cut_off(run.nodes, run.journal->state(), {}))
       raise_emergency(*run.journal, run.options.on_emergency, why);
-  });
+  };
+  run.injector->tell_of_undos({.waits = run.say, .overdue = overdue});
+  ERNSTFALL_CHECK(prepare_order_watch(run));
   ERNSTFALL_CHECK(start_watchers(run, kubernetes));
   ERNSTFALL_CHECK(start_traffic(run));
   return note_what_works(run);
@@ -209,8 +212,8 @@ Status prepare_run(RunContext& run) {
 void abandon_run(RunContext& run, const Error& why) {
   if (run.reboot_lock) (void)run.reboot_lock->release({});
   if (run.nodes_lock) run.nodes_lock->release();
-  (void)run.journal->record("lock-released", nlohmann::json::object());
-  (void)run.journal->record("run-end", {{"why", to_string(why)}});
+  run.journal->note(Record::lock_released);
+  run.journal->note(Record::run_end, {{"why", to_string(why)}});
   retire_journal(run);
 }
 

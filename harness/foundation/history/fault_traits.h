@@ -78,4 +78,11 @@ class FaultTraits {
   std::uint32_t bits_ = 0;
 };
 
+// What a second copy is there for. Any other fault only strains the cluster.
+inline constexpr FaultTraits kFailureTraits{
+    FaultTrait::node_dies,    FaultTrait::node_restarts, FaultTrait::node_isolated,
+    FaultTrait::node_hangs,   FaultTrait::link_cut,      FaultTrait::disk_fails,
+    FaultTrait::process_dies, FaultTrait::process_hangs, FaultTrait::pods_deleted,
+    FaultTrait::peer_told,    FaultTrait::quorum_lost,   FaultTrait::unit_restarted};
+
 }  // namespace ernstfall

@@ -93,6 +93,9 @@ inline constexpr std::string_view kDiscarded = "run.discarded";
 // acknowledged between these were read,"bad": [[source,seq,LedgerStep or null if unread]] for those
 // not found,"takes_uploads"}
 inline constexpr std::string_view kCutOnCopy = "run.cut-on-copy";
+// A node went down that the scenario had not asked for, between "after_ns" and now, for real or by an
+// overdue order: {"node","after_ns","what"}
+inline constexpr std::string_view kNodeLost = "run.node-lost";
 // Real files that a fault may have damaged: {"count","first": [path],"problem": why some are missing}
 inline constexpr std::string_view kFilesAtRisk = "run.files-at-risk";
 // {"node","step","verdict","what"}; "took_ns" of mount and service, "paused" of the copy, the

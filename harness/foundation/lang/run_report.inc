@@ -173,6 +173,7 @@ MESSAGE(sides_caption, "Outage in this run and in {0} ({1}).", "Ausfallzeit in d
 MESSAGE(sides_line, "The line marks the limit of {0}.", "Die Linie markiert die Grenze von {0}.")
 MESSAGE(alarm_broken, "Something may still be broken on a node: {0}.", "Auf einem Knoten kann noch etwas gestört sein: {0}.")
 MESSAGE(alarm_finish, "To clean up: ernstfall heal", "Aufräumen mit: ernstfall heal")
+MESSAGE(alarm_overdue_order, "The power control was late: {0}.", "Die Stromsteuerung war zu spät: {0}.")
 MESSAGE(alarm_early, "The run ended early: {0}", "Der Lauf endete vorzeitig: {0}")
 MESSAGE(expected_by, "Expected by the scenario: {0}", "Vom Szenario erwartet: {0}")
 MESSAGE(all_events, "All {0} events", "Alle {0} Ereignisse")

@@ -119,6 +119,7 @@ inline constexpr Nanos kServedAfterRunbookMax = std::chrono::minutes(2);
 // The attended recovery: what a person does, after the time it takes them to react.
 struct Operator : Runbook {
   Nanos reaction{};                // from confirmed fault to the first step
+  int reacts_to = 0;               // a step, counted from 1; 0: see attended_step()
   std::vector<OperatorStep> then;  // after `steps`, wherever defined
 };
 

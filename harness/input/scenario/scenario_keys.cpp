@@ -34,9 +34,9 @@ void fault_keys(Keys& keys, FaultStep& step, const Catalogue& catalogue,
             "or the failover is well overdue");
   keys.flag("may_lose_quorum", step.may_lose_quorum,
             "lift the guard `last-quorum`; only on a cluster that is `disposable`");
-  keys.duration(
-      "at", step.at, Nanos(0),
-      {"start this long after the first step, overlapping the others", "after the step before it"});
+  keys.duration("at", step.at, Nanos(0),
+                {"start this long after the first step has taken effect, overlapping the others",
+                 "after the step before it"});
   if (!keys.writing() || step.repeat > 1) {
     keys.integer("repeat", step.repeat, 1, 1000, "number of repetitions, each planned separately");
     keys.duration("pause", step.pause, Nanos(0), "between two repetitions");
@@ -141,9 +141,12 @@ void load_keys(Keys& keys, LoadSpec& load, const Catalogue& catalogue) {
   entry_schema(keys, "load", catalogue.loads, true);
 }
 
-void operator_keys(Keys& keys, Operator& attended) {
+void operator_keys(Keys& keys, Operator& attended, int faults) {
   keys.duration("reaction", attended.reaction, Nanos(0),
                 required("from the confirmed fault to the first step"));
+  if (!keys.writing() || attended.reacts_to > 0)
+    keys.integer("reacts_to", attended.reacts_to, 1, keys.reading() ? std::max(1, faults) : 1000,
+                 {"which of the `faults`", "the first that takes the service away"});
   runbook_keys(
       keys, attended,
       {"what brings the service back", "`steps` and `restore` of the cluster's `runbook`"});
@@ -305,7 +308,10 @@ void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {
   const auto load = [&](Keys& inner, LoadSpec& value) { load_keys(inner, value, catalogue); };
   keys.list("load", scenario.loads, "a load", load, "what is written and read back");
   user_load_keys(keys, scenario);
-  keys.mapping("operator", scenario.attended, operator_keys,
+  const auto attended = [&scenario](Keys& inner, Operator& value) {
+    operator_keys(inner, value, static_cast<int>(scenario.faults.size()));
+  };
+  keys.mapping("operator", scenario.attended, attended,
                "a person who follows the runbook: makes the scenario attended");
   keys.mapping("expect", scenario.expect, expect_keys, "what is allowed");
   keys.mapping("stop_when", scenario.stop_when, stop_keys,

@@ -12,6 +12,7 @@
 #include "reports/render.h"
 #include "tests/claims/screen.h"
 #include "tests/sim/story.h"
+#include "tests/sim/user_oracle.h"
 
 namespace ernstfall::sim {
 namespace {
@@ -120,7 +121,9 @@ void judge_first_screen(const Simulation& simulation) {
 // An order that arrives after its fault was given up finds users served again, and a manager or an
 // operator may promote a standby that a neighbour has cut off.
 bool promises_no_loss(const Simulation& simulation) {
-  return !simulation.cluster.guards.lose_unflushed_writes && !simulation.world.had_late_order &&
+  const bool is_planned = std::ranges::all_of(
+      simulation.model.cuts, [](const Model::Cut& cut) { return cut.by == Model::Cut::By::order; });
+  return !simulation.cluster.guards.lose_unflushed_writes && is_planned &&
          !simulation.model.is_split();
 }
 
@@ -147,6 +150,7 @@ void judge_losses(Simulation& simulation, const RpoResult& rpo, bool has_gaps) {
 }
 
 void judge_heal(Simulation& simulation) {
+  const bool was_free = had_free_hand(simulation);
   // The harness's line and the neighbours are calm again.
   const Mishaps was = std::exchange(simulation.world.mishaps, {});
   simulation.world.mishaps.power_down_until = was.power_down_until;
@@ -156,6 +160,7 @@ void judge_heal(Simulation& simulation) {
   simulation.wait_for_keepers();
   EXPECT_TRUE(simulation.model.prod.on && simulation.model.load.on)
       << "a node stays without power until somebody types a command";
+  judge_user(simulation, was_free);
   simulation.world.mishaps = {};
   simulation.fill_own_disk(false);
   if (simulation.last_run.empty()) return;
@@ -203,6 +208,7 @@ void tell_a_story() {
   simulation.cluster.guards.lose_unflushed_writes = one_in(2);
   simulation.world.on_order = std::bind_front(judge_order, std::ref(simulation));
   const Scenario scenario = random_scenario(simulation);
+  simulation.model.let_user_work();
   plan_neighbours(simulation);
   plan_mishaps(simulation, scenario);
   const std::optional<RunReport> report = simulation.run(scenario);
@@ -234,7 +240,8 @@ void tell_a_story() {
     if (!simulation.phases.contains("undo") ||
         (simulation.phases.contains("verify") && lost_at > simulation.phases.at("verify")))
       std::erase(left, "there is no second copy");
-    EXPECT_TRUE(report->verdict == RunVerdict::dirty || left.empty())
+    EXPECT_TRUE(report->verdict == RunVerdict::dirty || left.empty() ||
+                has_failed_unseen(simulation))
         << "it calls this whole: " << join(left, ", ");
   }
   judge_heal(simulation);

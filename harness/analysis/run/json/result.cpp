@@ -183,6 +183,7 @@ void aftermath_fields(JsonFields& fields, const RunReport& report) {
     fields("price", OrderedJson::parse(aftermath.price_json, nullptr, false));
   if (const auto took_ns = aftermath.protection_took_ns)
     fields("protection", OrderedJson{{"took_ms", to_ms(*took_ns)}});
+  if (!aftermath.overdue_order.empty()) fields("overdue_order", aftermath.overdue_order);
   if (const auto& files = aftermath.files_at_risk)
     fields(
         "files_at_risk",

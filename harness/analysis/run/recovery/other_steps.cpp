@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/analysis/run/recovery/steps.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/messages.h"
 #include "probes/probe.h"
@@ -41,6 +42,8 @@ std::vector<Milestone> repair_begins(const StepSearch& search) {
 
 std::vector<Milestone> users_protected(const StepSearch& search) {
   std::vector<Milestone> found;
+  // The cut for which they were held back may have come only later.
+  if (!search.run.facts.is_confirmed_so_far()) return found;
   for (const Event& event : search.run.history.events)
     if (event.kind == kinds::kProtected)
       found.push_back({&step::kProtected, event.at, event.at, event.at, Msg::proof_protected});
@@ -60,10 +63,15 @@ std::vector<Milestone> power_back(const StepSearch& search) {
 
 std::vector<Milestone> node_reachable(const StepSearch& search) {
   std::vector<Milestone> found;
-  for (const FaultFacts& fault : search.run.facts.faults)
+  const std::vector<FaultFacts>& faults = search.run.facts.faults;
+  for (const FaultFacts& fault : faults) {
+    // A ping that is lost on a slow link does not make its node one that had to start.
+    if (!fault.traits.has_any(kFailureTraits) && main_fault(faults).traits.has_any(kFailureTraits))
+      continue;
     if (auto back = reachable_again(search.run.history, fault.node,
                                     fault.effect_at.value_or(search.effect)))
       found.push_back(std::move(*back));
+  }
   return found;
 }
 
@@ -72,7 +80,9 @@ Text hold_of(const RecoveryInput& run) {
   Nanos hold = run.scenario.faults.front().hold;
   // Waiting for a failover or a runbook lengthens it.
   if (!run.facts.faults.empty()) {
-    const FaultFacts& fault = run.facts.faults.front();
+    const FaultFacts& fault = main_fault(run.facts.faults);
+    if (const FaultStep* step = find_by(run.scenario.faults, &FaultStep::fault, fault.fault))
+      hold = step->hold;
     if (fault.confirmed_at && fault.undo_begin_at)
       hold = std::max<Nanos>(hold, std::chrono::floor<std::chrono::seconds>(
                                        Nanos(*fault.undo_begin_at - *fault.confirmed_at)));

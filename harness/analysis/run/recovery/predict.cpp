@@ -39,7 +39,7 @@ class Predictor {
   }
 
  private:
-  std::string first_fault() const { return input_.facts.faults.front().fault; }
+  std::string first_fault() const { return main_fault(input_.facts.faults).fault; }
   bool any_fault(FaultTrait trait) const {
     return std::any_of(input_.facts.faults.begin(), input_.facts.faults.end(),
                        [trait](const FaultFacts& fault) { return fault.traits.has(trait); });
@@ -56,8 +56,8 @@ class Predictor {
       return;
     }
     const auto may_have_caused_it = [&](const FaultFacts& fault) {
-      return fault.fault != input_.facts.faults.front().fault && fault.effect_at &&
-             *fault.effect_at > begin->upper && *fault.effect_at < end->upper;
+      return fault.fault != first_fault() && fault.effect_at && *fault.effect_at > begin->upper &&
+             *fault.effect_at < end->upper;
     };
     if (std::ranges::any_of(input_.facts.faults, may_have_caused_it)) {
       prediction.why = Msg::pred_other_fault;

@@ -74,12 +74,12 @@ bool waited_for_undo(const RecoveryInput& run) {
                                       FaultTrait::link_cut,      FaultTrait::disk_fails,
                                       FaultTrait::volume_full,   FaultTrait::process_hangs};
   if (run.facts.faults.empty() || run.rto.recovered_by != RecoveredBy::undo) return false;
-  const FaultTraits& traits = run.facts.faults.front().traits;
+  const FaultTraits& traits = main_fault(run.facts.faults).traits;
   return traits.has_any(kHolds) && !traits.has_any(kStops);
 }
 
 std::optional<Milestone> effect_of(const RunFacts& facts) {
-  const auto at = facts.effect_at();
+  const auto at = facts.main_effect_at();
   if (!at) return std::nullopt;
   Milestone milestone{&step::kEffect, *at, *at, *at, {}};
   for (const FaultFacts& fault : facts.faults) {

@@ -36,6 +36,10 @@ Status check_last_copy(const PlannedStep& step, const ClusterFacts& state, const
 // Also moves the failover's `kubectl` to a control node that the faults leave alone.
 Status fit_runbook_to_faults(const NodeSet& nodes, const Scenario& scenario, PreflightResult& plan,
                              const std::stop_token& stop);
+// The part of it that needs no node. It sets `plan.operator_steps`.
+Status fit_failover(const Cluster& cluster, const Scenario& scenario, PreflightResult& plan);
+// on_paper.cpp. What the guards would refuse, as far as the two files alone show it.
+Status check_guards_on_paper(const Scenario& scenario, const Cluster& cluster);
 // found_state.cpp. Reads what the plan's steps would raise into `plan.found`, and fits the steps to it.
 // It comes before the fault, because later nobody can tell the owner's pause from the runbook's own.
 // Errc::refused if a step resumes something of which that cannot be read.

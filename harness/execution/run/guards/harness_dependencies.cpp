@@ -133,8 +133,7 @@ Standpoint find_standpoint(const NodeSet& nodes, const Scenario& scenario,
   Standpoint found{std::move(machine), {}, {}};
   for (const NodeFacts& node : state.nodes)
     if (node.word("boot") == found.machine.boot_id) found.own_nodes.insert(node.node);
-  for (const std::string& node : cluster.guards.harness_needs)
-    found.needed[node] = "according to guards.harness_needs";
+  for (const std::string& node : cluster.guards.harness_needs) found.needed[node] = kNeededByFile;
   const auto any_step = [&scenario](bool FaultReach::*does) {
     return scenario.soak || std::ranges::any_of(scenario.faults, [does](const FaultStep& step) {
              return reach_of(step).*does;

@@ -30,6 +30,7 @@ struct OwnMachine {
 OwnMachine own_machine(const World& world, const std::filesystem::path& runs_root,
                        const std::stop_token& stop);
 
+inline constexpr const char* kNeededByFile = "according to guards.harness_needs";
 struct Standpoint {
   OwnMachine machine;
   std::set<std::string> own_nodes;            // the harness runs there

@@ -2,6 +2,7 @@
 #include "harness/execution/path/forecast.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/recovery/runbook_steps.h"
+#include "harness/execution/suite/timetable.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/step.h"
 #include "harness/input/scenario/directions.h"
@@ -9,33 +10,23 @@
 namespace ernstfall {
 namespace {
 
-// The operator reacts to the first fault, and to those that overlap with it by then.
-Argv nodes_hit_by(const PreflightResult& plan, Nanos reaction, FaultTraits traits) {
+// By the fault to which the operator reacts, and by those that are in effect beside it by then.
+Argv nodes_hit(const Cluster& cluster, const Scenario& scenario, const PreflightResult& plan,
+               FaultTraits traits) {
   Argv hit;
-  for (const PlannedStep& planned : plan.faults) {
-    const auto& at = planned.step.at;
-    if (&planned != &plan.faults.front() && (!at || *at > reaction)) continue;
-    for (const FaultPlan& fault : planned.plans)
+  const std::vector<WrittenTime> times = written_times(scenario.faults);
+  if (times.empty()) return hit;
+  const std::size_t attended = attended_step(scenario, cluster);
+  const Nanos reacts = times[attended].begin + scenario.attended.value_or(Operator()).reaction;
+  for (std::size_t i = 0; i < std::min(times.size(), plan.faults.size()); ++i) {
+    const bool is_beside =
+        times[i].is_exact && times[i].begin <= reacts && times[i].end > times[attended].begin;
+    if (i != attended && !is_beside) continue;
+    for (const FaultPlan& fault : plan.faults[i].plans)
       if (fault.node_fate == NodeFate::off || fault.traits.has_any(traits))
         add_once(hit, fault.node);
   }
   return hit;
-}
-
-Status fit_failover(const Cluster& cluster, const Operator& attended, PreflightResult& plan) {
-  const Argv gone = nodes_hit_by(plan, attended.reaction, {FaultTrait::node_hangs});
-  ERNSTFALL_TRY(auto steps, steps_without(attended.steps, cluster, gone));
-  for (const std::string& node : gone)
-    if (std::ranges::any_of(steps, calls_kubectl) &&
-        forecast_loss(plan.path, cluster, node).is_only_control)
-      return fail(Errc::refused, "the runbook calls kubectl, but the API stops with {}", node);
-  // A step may wait for such a node, or reach it past the cut, so it is only avoided.
-  const Argv impaired = nodes_hit_by(plan, attended.reaction,
-                                     {FaultTrait::node_hangs, FaultTrait::node_isolated,
-                                      FaultTrait::node_dies, FaultTrait::node_restarts});
-  steps = steps_without(steps, cluster, impaired).value_or(steps);
-  ERNSTFALL_TRY(plan.operator_steps, runbook_actions(steps, cluster));
-  return {};
 }
 
 bool promotes_its_node(const RemoteAction& step) {
@@ -91,12 +82,29 @@ void restore_cordon(const Cluster& cluster, PreflightResult& plan) {
 
 }  // namespace
 
+Status fit_failover(const Cluster& cluster, const Scenario& scenario, PreflightResult& plan) {
+  if (!scenario.attended) return {};
+  const Argv gone = nodes_hit(cluster, scenario, plan, {FaultTrait::node_hangs});
+  ERNSTFALL_TRY(auto steps, steps_without(scenario.attended->steps, cluster, gone));
+  for (const std::string& node : gone)
+    if (std::ranges::any_of(steps, calls_kubectl) &&
+        forecast_loss(plan.path, cluster, node).is_only_control)
+      return fail(Errc::refused, "the runbook calls kubectl, but the API stops with {}", node);
+  // A step may wait for such a node, or reach it past the cut, so it is only avoided.
+  const Argv impaired = nodes_hit(cluster, scenario, plan,
+                                  {FaultTrait::node_hangs, FaultTrait::node_isolated,
+                                   FaultTrait::node_dies, FaultTrait::node_restarts});
+  steps = steps_without(steps, cluster, impaired).value_or(steps);
+  ERNSTFALL_TRY(plan.operator_steps, runbook_actions(steps, cluster));
+  return {};
+}
+
 Status fit_runbook_to_faults(const NodeSet& nodes, const Scenario& scenario, PreflightResult& plan,
                              const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   if (!plan.restore_steps.empty()) ERNSTFALL_CHECK(check_runbook_turns(cluster));
   ERNSTFALL_CHECK(check_failback_leads_home(plan));
-  if (scenario.attended) ERNSTFALL_CHECK(fit_failover(cluster, *scenario.attended, plan));
+  ERNSTFALL_CHECK(fit_failover(cluster, scenario, plan));
   for (const RemoteAction& step : plan.restore_steps)
     ERNSTFALL_CHECK(check_failback_script(nodes, step, plan.state.primary(), stop));
   restore_cordon(cluster, plan);

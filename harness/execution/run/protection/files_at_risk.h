@@ -1,20 +1,21 @@
-// files_at_risk: names the real files that a fault without protection may have damaged.
+// files_at_risk: names the real files that a cut without protection may have damaged.
 #pragma once
 
+#include <filesystem>
 #include <set>
 #include <stop_token>
 #include <string>
 #include <vector>
 
-#include "harness/foundation/core/clock.h"
-#include "harness/foundation/lang/text.h"
+#include "harness/execution/inject/executor.h"
+#include "harness/execution/inject/journal_state.h"
 
 namespace ernstfall {
 
 struct RunContext;
 
 // Of one node. The volume is searched before the fault, because a file may vanish, and after it.
-struct FilesAtRisk {
+struct ExposedFiles {
   std::set<std::string> paths;
   std::int64_t node_time_s = 0;  // when it was first searched
   SteadyTime searched_at = {};
@@ -25,5 +26,9 @@ struct FilesAtRisk {
 void note_files_at_risk(RunContext& run, const std::string& node, const std::stop_token& stop);
 // Once the volume is back: writes RUN/files-at-risk.txt, and the first names into the history.
 void record_files_at_risk(RunContext& run);
+
+// Adds to that file. Nobody searched before this cut, so a file that has vanished has no name.
+FilesAtRisk list_files_of_late_cut(const NodeSet& nodes, const JournalState& run,
+                                   const LateCut& cut, const std::filesystem::path& run_folder);
 
 }  // namespace ernstfall

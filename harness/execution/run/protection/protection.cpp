@@ -6,6 +6,8 @@
 #include "harness/execution/faults/node_script.h"
 #include "harness/execution/run/phases.h"
 #include "harness/execution/run/protection/files_at_risk.h"
+#include "harness/execution/run/timing/wait_times.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/stored.h"
@@ -16,7 +18,11 @@ namespace {
 
 constexpr Nanos kAskMax = std::chrono::seconds(20);        // scaled
 constexpr Nanos kFirstFlushMax = std::chrono::minutes(5);  // scaled; users are still served
-constexpr Nanos kLastFlushMax = std::chrono::minutes(4);   // scaled
+// Scaled. A busy OpenCloud can be more than a minute behind its users.
+constexpr Nanos kHoldMax = std::chrono::minutes(3);
+constexpr Nanos kRound = std::chrono::seconds(1);  // scaled; between two flushes in flush.sh
+// Scaled. It is kept back from the outage budget, to let users in again if no cut follows.
+constexpr Nanos kLetIn = std::chrono::seconds(4);
 constexpr Nanos kLookForResetEvery = std::chrono::seconds(2);
 
 bool is_wanted(const Cluster& cluster) {
@@ -25,6 +31,11 @@ bool is_wanted(const Cluster& cluster) {
 
 tl::unexpected<Error> cannot_protect(const std::string& node, const Text& why) {
   return fail_with(Errc::refused, Text(Msg::protect_impossible, {node, inner(why)}));
+}
+
+// Something has gone wrong this time, which is no reason to do without the protection.
+tl::unexpected<Error> not_protected(const std::string& node, const Text& why) {
+  return fail_with(Errc::refused, Text(Msg::protect_failed, {node, inner(why)}));
 }
 
 Result<FaultPlan> plan_hold(const NodeSet& nodes, const Exposure& exposure,
@@ -54,13 +65,24 @@ Result<FaultPlan> plan_hold(const NodeSet& nodes, const Exposure& exposure,
   return plan;
 }
 
-Status flush(RunContext& run, const FaultPlan& hold, const std::string& call, Nanos limit,
-             const std::stop_token& stop) {
-  const ScriptAction action{
-      "flush", hold.node, hold.dead_man->token, node_script({embedded::protection_flush_sh}, call),
-      {},      limit};
-  ERNSTFALL_CHECK(run.executor.perform(action, stop));
+Status flush(RunContext& run, const std::string& node, const std::string& token,
+             const std::string& call, const Argv& args, const std::stop_token& stop) {
+  const ScriptAction action{"flush", node,
+                            token,   node_script({embedded::protection_flush_sh}, call + " \"$@\""),
+                            args,    kFirstFlushMax};
+  const auto flushed = run.executor.perform(action, stop);
+  if (!flushed) return not_protected(node, message_of(flushed.error()));
   return {};
+}
+
+std::string in_whole_seconds(Nanos time) {
+  return std::to_string(std::chrono::ceil<std::chrono::seconds>(time).count());
+}
+
+Argv volumes_of(const Cluster& cluster) {
+  Argv mounts = volume_mounts(cluster);
+  if (!cluster.drbd && cluster.service) mounts = {cluster.service->volume};
+  return contains(mounts, "") ? Argv() : mounts;
 }
 
 }  // namespace
@@ -79,6 +101,23 @@ Status check_protection(const NodeSet& nodes, PlannedStep& planned, const Prefli
         planned.step.fault, planned.step.on, exposure.node));
   }
   return {};
+}
+
+bool get_ready_for_protection(RunContext& run, const std::stop_token& stop) {
+  if (!protection::is_wanted(run.cluster)) return true;
+  const std::string primary = run.plan.state.primary();
+  const auto exposes_primary = [&](const PlannedStep& planned) {
+    return contains(exposures_of(planned, run.plan, run.cluster), &Exposure::node, primary);
+  };
+  const auto first = std::ranges::find_if(run.plan.faults, exposes_primary);
+  if (first == run.plan.faults.end()) return true;
+  Status ready;
+  if (run.options.rehearser && run.scenario.writes_to_service())
+    ready = run.options.rehearser->cut_power_on_copy(run, *first, stop);
+  if (ready && first != run.plan.faults.begin())
+    ready = protection::flush(run, primary, make_token(), "flush_all", {}, stop);
+  if (!ready) not_applied(run, first->step.fault, ready.error(), stop);
+  return ready.has_value();
 }
 
 // The Primary may have moved since preflight, and a node that does not say may be one.
@@ -104,33 +143,45 @@ Status Protection::prepare(const std::stop_token& stop) {
     for (const Exposure& exposure : exposed) note_files_at_risk(run_, exposure.node, stop);
     return {};
   }
-  const bool is_first_cut = contains(exposed, &Exposure::node, run_.plan.state.primary()) &&
-                            !run_.has_cut_a_copy.exchange(true);
-  if (is_first_cut && run_.options.rehearser && run_.scenario.writes_to_service()) {
-    ERNSTFALL_CHECK(run_.options.rehearser->cut_power_on_copy(run_, planned_, stop));
-    ERNSTFALL_CHECK(check_guards_now(run_, planned_, stop));
-  }
   for (const Exposure& exposure : exposed) ERNSTFALL_CHECK(prepare_hold(exposure, stop));
   return {};
 }
 
-Status Protection::prepare_hold(const Exposure& exposure, const std::stop_token& stop) {
-  ERNSTFALL_TRY(FaultPlan plan,
-                protection::plan_hold(run_.nodes, exposure, run_.plan.standpoint, stop));
-  // The bulk is written while users are still served.
-  const Status flushed =
-      protection::flush(run_, plan, "flush_all", protection::kFirstFlushMax, stop);
-  if (!flushed) return protection::cannot_protect(exposure.node, message_of(flushed.error()));
-  Hold& hold = holds_.emplace_back(Hold{exposure, run_.next_aside_id++, std::move(plan)});
-  hold.outcome = run_.injector->prepare(hold.id, hold.plan, stop);
-  if (hold.outcome.problem.empty()) return {};
-  return protection::cannot_protect(exposure.node, hold.outcome.problem);
+Nanos Protection::longest_hold() const {
+  const Nanos usual = run_.cluster.scaled(protection::kHoldMax);
+  const auto budget = outage_budget(run_.cluster, run_.options.outage_left);
+  return budget ? std::min(usual, *budget - run_.cluster.scaled(protection::kLetIn)) : usual;
 }
 
-Status Protection::secure(Hold& hold, const std::stop_token& stop) {
+Status Protection::prepare_hold(const Exposure& exposure, const std::stop_token& stop) {
+  using namespace protection;
+  const std::string& node = exposure.node;
+  auto plan = plan_hold(run_.nodes, exposure, run_.plan.standpoint, stop);
+  ERNSTFALL_CHECK(plan);
+  NodeDeadMan& timer = plan->dead_man.value();
+  // The bulk is written while users are still served. The second flush shows how long one takes.
+  ERNSTFALL_CHECK(flush(run_, node, timer.token, "flush_all", {}, stop));
+  const SteadyTime began = steady_now();
+  ERNSTFALL_CHECK(flush(run_, node, timer.token, "try_flush", {}, stop));
+  const Nanos needed = 2 * (steady_now() - began) + 2 * run_.cluster.scaled(kRound);
+  if (needed > longest_hold())
+    return not_protected(
+        node, {Msg::protect_over_budget, {duration_value(needed + run_.cluster.scaled(kLetIn))}});
+  // Users stay held back even if this machine fails just after the fault has begun.
+  const bool waits_for_order = std::ranges::any_of(planned_.plans, &FaultPlan::cuts_by_switch);
+  timer.waits_longer = std::max(exposure.reset_within,
+                                waits_for_order ? run_.cluster.scaled(kPowerOrderMax) : Nanos());
+  Hold& hold = holds_.emplace_back(Hold{exposure, run_.next_aside_id++, std::move(*plan)});
+  hold.outcome = run_.injector->prepare(hold.id, hold.plan, stop);
+  if (hold.outcome.problem.empty()) return {};
+  return not_protected(node, hold.outcome.problem);
+}
+
+Status Protection::secure(Hold& hold, Deadline by, const std::stop_token& stop) {
+  using namespace protection;
   const std::string& node = hold.plan.node;
   run_.injector->apply(hold.id, hold.plan, hold.outcome, {}, stop);
-  if (!hold.outcome.confirmed) return protection::cannot_protect(node, hold.outcome.problem);
+  if (!hold.outcome.confirmed) return not_protected(node, hold.outcome.problem);
   // Other nodes may rightly answer, unless this one has the service's only volume.
   const bool serves_alone = node == run_.plan.state.primary();
   const bool has_page = run_.cluster.has_web_service();
@@ -139,15 +190,15 @@ Status Protection::secure(Hold& hold, const std::stop_token& stop) {
     if (serves_alone)
       answers = prove_service(run_.nodes, run_.id(), {has_page, !has_page}, flushed);
   });
-  const Status flushed =
-      protection::flush(run_, hold.plan, "secure_writes", protection::kLastFlushMax, stop);
+  const Argv limits{in_whole_seconds(by.remaining()), in_whole_seconds(Nanos(run_.clock.now()))};
+  const Status flushed = flush(run_, node, hold.plan.dead_man.value().token, "secure_writes",
+                               with_more(limits, volumes_of(run_.cluster)), stop);
   user.stop();
-  if (!flushed) return protection::cannot_protect(node, message_of(flushed.error()));
-  if (answers.health || answers.uploads)
-    return protection::cannot_protect(node, Msg::protect_still_answers);
+  ERNSTFALL_CHECK(flushed);
+  if (answers.health || answers.uploads) return cannot_protect(node, Msg::protect_still_answers);
   // The rollback timer may have let the answers through during a long flush.
   if (const Status held = run_.injector->still_held(hold.id, hold.plan, stop); !held)
-    return protection::cannot_protect(node, message_of(held.error()));
+    return not_protected(node, message_of(held.error()));
   return {};
 }
 
@@ -161,11 +212,28 @@ Status Protection::begin(const std::stop_token& stop) {
   run_.traffic->pause_canary();
   run_.touched = true;
   began_at_ = run_.clock.now();
+  const Deadline by = Deadline::after(longest_hold());
+  std::stop_source over;
+  const std::stop_callback forward(stop, [&over] { over.request_stop(); });
+  Thread timer([&](const std::stop_token& done) {
+    if (sleep_until(by, done)) over.request_stop();
+  });
   const std::vector<Status> secured =
-      in_parallel(holds_, [&](Hold& hold) { return secure(hold, stop); });
+      in_parallel(holds_, [&](Hold& hold) { return secure(hold, by, over.get_token()); });
+  timer.stop();
   run_.traffic->resume_canary();
+  if (by.expired())
+    return protection::not_protected(holds_.front().plan.node,
+                                     {Msg::protect_not_quiet, {duration_value(longest_hold())}});
   for (const Status& one : secured) ERNSTFALL_CHECK(one);
   secured_at_ = steady_now();
+  for (const Hold& hold : holds_) {
+    const std::int64_t kept_s = hold.exposure.reset_within / std::chrono::seconds(1);
+    if (kept_s == 0) continue;
+    Json kept = json_of(KeptUntil{unix_now_s() + kept_s, kept_s});
+    kept["id"] = hold.id;
+    ERNSTFALL_CHECK(run_.journal->record(Record::kept, kept));
+  }
   const TimeNs took_ns = run_.clock.now() - *began_at_;
   run_.event(kinds::kProtected, {{"took_ns", took_ns}});
   run_.progress.note(fmt::format("users are held back, and all that they stored is on disk ({})",
@@ -180,10 +248,12 @@ bool Protection::has_discarded(const Hold& hold) const {
   return boot_id != hold.plan.dead_man->boot_id || has_moved(run_);
 }
 
-void Protection::note_outcome() {
+// A cut that was not seen may not have come, or may yet come without the protection.
+void Protection::note_outcome(bool was_confirmed) {
   for (Hold& hold : holds_) {
     hold.awaits_reset = !has_discarded(hold);
-    if (!hold.awaits_reset) run_.event(kinds::kDiscarded, {{"node", hold.plan.node}});
+    if (!hold.awaits_reset && was_confirmed)
+      run_.event(kinds::kDiscarded, {{"node", hold.plan.node}});
   }
 }
 

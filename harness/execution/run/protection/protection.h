@@ -1,9 +1,9 @@
 // protection: keeps a fault from costing real users what the service has acknowledged.
 //
-//   flush -> hold the answers back -> flush until it is quiet -> prove that the standby has it
+//   flush -> time a flush -> hold the answers back -> flush until quiet -> prove the standby has it
 //
-// The hold is journalled and armed like a fault, before the fault, and ends after it. What the fault
-// would have lost without all this is measured on a copy; see Rehearser::cut_power_on_copy().
+// The hold is journalled and armed like a fault, before the fault, and ends after its undo. What the
+// fault would have lost without all this is measured on a copy; see Rehearser::cut_power_on_copy().
 #pragma once
 
 #include <optional>
@@ -18,6 +18,10 @@ namespace ernstfall {
 Status check_protection(const NodeSet& nodes, PlannedStep& planned, const PreflightResult& plan,
                         const std::stop_token& stop);
 
+// Before the first fault: the copy, and the bulk of the flush, which a fault could slow down. False:
+// the run must not go on, and has said why.
+bool get_ready_for_protection(RunContext& run, const std::stop_token& stop);
+
 // Around one step. Every function does nothing unless real users are exposed.
 class Protection {
  public:
@@ -30,7 +34,7 @@ class Protection {
   // Since when users are held back, if they are.
   std::optional<TimeNs> began_at() const { return began_at_; }
   // While the fault is still in effect.
-  void note_outcome();
+  void note_outcome(bool was_confirmed);
   // After the fault's undo; `patience` is to be scaled. False: a hold is not proven undone.
   bool end(Nanos patience);
 
@@ -44,7 +48,8 @@ class Protection {
   };
   std::vector<Exposure> exposed_now(const std::stop_token& stop) const;
   Status prepare_hold(const Exposure& exposure, const std::stop_token& stop);
-  Status secure(Hold& hold, const std::stop_token& stop);
+  Status secure(Hold& hold, Deadline by, const std::stop_token& stop);
+  Nanos longest_hold() const;
   bool has_discarded(const Hold& hold) const;
 
   RunContext& run_;

@@ -3,7 +3,8 @@
 //
 //   read the journal -> undo what is open -> redundancy -> failback -> users -> compare the nodes
 //
-// One process at a time takes a round, and the others wait for it.
+// One process at a time takes a round, and the others wait for it. The keeper goes on for as long as
+// users are not served.
 #pragma once
 
 #include <filesystem>
@@ -43,12 +44,15 @@ struct HealOptions {
   std::filesystem::path runs_root = {};
   Deadline lock_deadline = Deadline::after(std::chrono::minutes(15));
   Say say = [](std::string_view) {};
-  // The owner's reason for accepting what still differs; empty: nothing is accepted.
+  // The owner's reason for accepting what still differs, and for no longer awaiting an overdue power
+  // order; empty: nothing is accepted.
   std::string accept = {};
   // Its windows limit the keeper and a nightly run. Null: those stored with the run.
   const Cluster* todays_cluster = nullptr;
   const World* world = &real_world();
   TellOwner tell = {};
+  Adviser advise = no_first_aid;
+  Journal* own_journal = nullptr;  // of a run that heals itself, and watches for late orders itself
   Nanos node_back_max = std::chrono::minutes(5);  // scaled; in each round
 };
 
@@ -60,9 +64,8 @@ Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealO
 // Whether the run owes something that more time may bring about, so that its keeper has to stay.
 bool needs_keeper(const JournalState& state);
 
-// What the keeper does when the heartbeat is missing. It also watches for a late power order.
-Status heal_as_keeper(const std::filesystem::path& run_folder, const World& world, const Say& say,
-                      const TellOwner& tell);
+// The keeper's whole life; see keep(). `options.by` need not be set.
+Status keep_run(const std::filesystem::path& run_folder, Nanos timeout, HealOptions options);
 
 // Without a journal: powers on every node that is off, undoes every fault whose marks are found on
 // a node, and waits for redundancy. That proves the undo of every fault of the older runs below

@@ -30,7 +30,8 @@ Status close_faults(const std::filesystem::path& run, HealReport& report) {
                             : "that the cluster is as it was before it");
       continue;
     }
-    ERNSTFALL_CHECK(journal.record("clean", {{"id", entry.id}, {"healed_by", "heal --cluster"}}));
+    ERNSTFALL_CHECK(
+        journal.record(Record::clean, {{"id", entry.id}, {"healed_by", "heal --cluster"}}));
     closed.push_back(entry.what);
   }
   if (!closed.empty())

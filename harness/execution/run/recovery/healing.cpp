@@ -5,7 +5,6 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/execution/run/guards/guards.h"
-#include "harness/execution/run/recovery/service_care.h"
 #include "harness/execution/run/state/footprint.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
@@ -20,27 +19,58 @@ using nlohmann::json;
 constexpr Nanos kRedundancyMax = std::chrono::minutes(10);  // without progress
 constexpr Nanos kServiceBackMax = std::chrono::minutes(3);
 constexpr Nanos kSameStateMax = std::chrono::minutes(3);
+constexpr Nanos kAskUsersEvery = std::chrono::seconds(20);  // while the replicas are waited for
 
 class Aftercare {
  public:
   Aftercare(Healing& healer, JournalState& state, Journal& journal)
-      : healer_(healer), state_(state), journal_(journal) {
-    if (healer.has_repaired) care_.count_as_repaired();
-  }
+      : healer_(healer), state_(state), journal_(journal) {}
 
   void go() {
     // Open from here on, so that a `heal` that is killed leaves the rest to the next one.
-    if (!is_open(kResidueUndoId))
-      healer_.record(journal_, "undo-planned", undo_to_json(residue_undo()));
+    if (state_.open(kResidueUndoId) == nullptr)
+      healer_.note(journal_, Record::undo_planned, undo_to_json(residue_undo()));
     const bool back = wait_for_replicas() && go_back();
-    if (!cared_ || back) serve_users();
-    if (back) compare();
+    if (!cared_ || back) serve_users(left_alone());
+    // The care may have had to move the service, and the next round brings it home.
+    if (back && journal_.state().open(kRunbookUndoId) != nullptr)
+      healer_.problem("the service has yet to be moved back");
+    else if (back)
+      compare();
+  }
+
+  void serve_users(Nanos left_alone) {
+    cared_ = true;
+    if (state_.service.uploads && !std::exchange(state_.files_left, true))
+      journal_.note(Record::files_planned);
+    const UsersOutcome outcome = care_.ensure_served(Deadline::after(left_alone), healer_.stop);
+    next_look_ = Deadline::after(cluster_.scaled(kAskUsersEvery));
+    healer_.awaits_return = outcome.aid.may_pass;
+    if (!outcome.users.are_served() && healer_.stop.stop_requested())
+      return healer_.problem("stopped before users were seen to be served");
+    settle_with_users(healer_.nodes, journal_, healer_.options.tell, outcome);
+    if (outcome.users.are_harmed())
+      healer_.problem("EMERGENCY: users are not served: " + outcome.text().english());
+    else if (!outcome.users.are_served())
+      healer_.problem(outcome.text().english());
+    else if (state_.service.health || state_.service.uploads)
+      healer_.done(clauses("users are served", outcome.text()).english());
   }
 
  private:
-  bool is_open(int id) const {
-    const UndoEntry* entry = find_by(state_.undos, &UndoEntry::id, id);
-    return entry != nullptr && !entry->clean;
+  // After an emergency the service has had its time already.
+  Nanos left_alone() const {
+    return state_.open(kServiceUndoId) != nullptr ? care_.grace() / 4 : care_.grace();
+  }
+
+  // Users may be cut off at any moment of a long wait, and do not need every replica.
+  bool are_users_served_meanwhile() {
+    if (cared_ && next_look_.expired()) {
+      next_look_ = Deadline::after(cluster_.scaled(kAskUsersEvery));
+      cared_ = !users_are_cut_off(healer_.nodes, state_, healer_.stop);
+    }
+    if (!cared_) serve_users(left_alone());
+    return healer_.report.clean();
   }
 
   StepReport step_report(const std::string& label) {
@@ -52,16 +82,15 @@ class Aftercare {
   bool wait_for_replicas() {
     RedundancyWait wait;
     if (footprint_.disturbs()) wait.add_other_resources(state_.before());
-    wait.during_long_resync = [this] {
-      if (!cared_) serve_users();
-      return healer_.report.clean() && healer_.may_wait();
-    };
+    wait.while_stuck = [this] { return are_users_served_meanwhile(); };
+    wait.during_long_resync = [this] { return are_users_served_meanwhile() && healer_.may_wait(); };
     const Redundancy redundancy = healer_.wait_for_redundancy(wait);
     if (redundancy.trouble.empty()) return true;
-    (void)journal_.leave_open(residue_undo(), redundancy.trouble, redundancy.pending);
-    if (const UndoEntry* failback = state_.open(UndoEntry::Stage::restore);
-        failback != nullptr && !has_failed(*failback))
-      (void)journal_.leave_open(*failback, Msg::end_way_back_waits, redundancy.pending);
+    journal_.leave_open(residue_undo(), redundancy.state(), redundancy.trouble);
+    const JournalState now = journal_.state();
+    if (const UndoEntry* failback = now.open(UndoEntry::Stage::restore);
+        failback != nullptr && failback->state != Open::failed)
+      journal_.leave_open(*failback, redundancy.state(), Msg::end_way_back_waits);
     return false;
   }
 
@@ -69,58 +98,32 @@ class Aftercare {
   bool may_go_back(const UndoEntry& failback) {
     const HealOptions& options = healer_.options;
     if (options.by == Healer::heal && !healer_.is_repeating) return true;
-    if (!has_failed(failback) && (failback.last_kind == "undoing" || healer_.may_wait()))
-      return true;
+    const bool has_failed = failback.state == Open::failed;
+    if (!has_failed && (failback.state == Open::begun || healer_.may_wait())) return true;
     if (users_are_cut_off(healer_.nodes, state_, healer_.stop) &&
         (has_tries_left(failback) || options.by == Healer::heal))
       return true;
-    const Text why = has_failed(failback) ? failback.problem : Msg::end_way_back_out_of_hours;
-    if (!has_failed(failback)) {
-      (void)journal_.leave_open(failback, why, true);
-      (void)journal_.leave_open(residue_undo(), Msg::end_not_compared, true);
+    const Text why = has_failed ? failback.problem : Msg::end_way_back_out_of_hours;
+    if (!has_failed) {
+      journal_.leave_open(failback, Open::waits_for_hours, why);
+      journal_.leave_open(residue_undo(), Open::waits_for_hours, Msg::end_not_compared);
     }
     healer_.problem("the failback: " + why.english());
     return false;
   }
 
   bool go_back() {
-    const UndoEntry* failback = state_.open(UndoEntry::Stage::restore);
+    const JournalState now = journal_.state();
+    const UndoEntry* failback = now.open(UndoEntry::Stage::restore);
     if (failback == nullptr) return true;
     if (!may_go_back(*failback)) return false;
     healer_.say("running the failback");
     const Status back = take_failback(healer_.nodes, journal_, cluster_.scaled(kServiceBackMax),
                                       step_report(""), healer_.stop);
-    care_.allow_another_repair();
+    healer_.care = {};  // the service has moved, and may need another repair
     cared_ = false;
     if (!back) healer_.problem("the failback: " + to_string(back.error()));
     return back && healer_.wait_for_redundancy().trouble.empty();
-  }
-
-  void serve_users() {
-    cared_ = true;
-    if (!state_.service.health && !state_.service.uploads) return;
-    if (state_.service.uploads && !std::exchange(state_.files_left, true))
-      (void)journal_.record("files-planned", json::object());
-    // After an emergency the service has had its time already.
-    const Deadline left_alone =
-        Deadline::after(is_open(kServiceUndoId) ? care_.grace() / 4 : care_.grace());
-    const Text trouble = care_.ensure_served(left_alone, healer_.stop);
-    healer_.has_repaired = care_.has_repaired();
-    if (trouble.empty() || users_named_in(trouble).value_or(UsersState()).are_served()) {
-      call_off_emergency(journal_, healer_.options.tell);
-      healer_.done(clauses("users are served", trouble).english());
-      if (is_open(kServiceUndoId)) healer_.mark_clean(service_undo(), journal_);
-    } else if (healer_.stop.stop_requested()) {
-      healer_.problem("stopped before users were seen to be served");
-    } else if (hides_the_service(trouble)) {
-      if (needs_another_look(trouble) || is_open(kServiceUndoId))
-        (void)journal_.leave_open(service_undo(), trouble, false);
-      healer_.problem(trouble.english());
-    } else {
-      (void)journal_.leave_open(service_undo(), trouble, false);
-      healer_.problem("EMERGENCY: users are not served: " + trouble.english());
-      raise_emergency(journal_, healer_.options.tell, trouble);
-    }
   }
 
   // A node that was not seen is no known difference, and our own marks are ours to remove.
@@ -150,7 +153,7 @@ class Aftercare {
     if (!ours.empty() && (reason.empty() || !acceptable)) {
       healer_.report.may_be_accepted = acceptable;
       for (const std::string& text : ours) healer_.problem("not as before the run: " + text);
-      (void)journal_.leave_open(residue_undo(), join(ours, "; "), false);
+      journal_.leave_open(residue_undo(), Open::failed, join(ours, "; "));
       return;
     }
     if (!ours.empty()) accept(ours);
@@ -167,7 +170,7 @@ class Aftercare {
 
   void accept(const std::vector<std::string>& differences) {
     const Status recorded = journal_.record(
-        "accepted", {{"reason", healer_.options.accept}, {"differences", differences}});
+        Record::accepted, {{"reason", healer_.options.accept}, {"differences", differences}});
     if (!recorded) return healer_.problem(to_string(recorded.error()));
     for (const std::string& text : differences) healer_.done("accepted: " + text);
   }
@@ -177,9 +180,13 @@ class Aftercare {
   Journal& journal_;
   const Cluster& cluster_ = healer_.nodes.cluster();
   const Footprint footprint_{cluster_, state_.undos};
-  ServiceCare care_{
-      healer_.nodes,           journal_,           state_, cluster_.scaled(kServiceBackMax),
-      step_report("repair: "), healer_.options.say};
+  ServiceCare care_{healer_.nodes,
+                    journal_,
+                    state_,
+                    cluster_.scaled(kServiceBackMax),
+                    {step_report("repair: "), healer_.options.say, healer_.options.advise},
+                    healer_.care};
+  Deadline next_look_ = Deadline::after({});
   bool cared_ = false;
 };
 
@@ -192,14 +199,13 @@ bool Healing::may_wait() const {
       .has_value();
 }
 
-void Healing::record(Journal& journal, std::string_view kind, json fields) {
+void Healing::note(Journal& journal, Record kind, json fields) const {
   fields["healed_by"] = name_of(options.by);
-  if (const Status recorded = journal.record(kind, fields); !recorded)
-    unrecorded = to_string(recorded.error());
+  journal.note(kind, fields);
 }
 
-void Healing::mark_clean(const UndoEntry& entry, Journal& journal) {
-  record(journal, "clean", {{"id", entry.id}});
+void Healing::mark_clean(const UndoEntry& entry, Journal& journal) const {
+  note(journal, Record::clean, {{"id", entry.id}});
 }
 
 Redundancy Healing::wait_for_redundancy(RedundancyWait wait) {
@@ -215,14 +221,12 @@ Redundancy Healing::wait_for_redundancy(RedundancyWait wait) {
   return redundancy;
 }
 
-bool has_failed(const UndoEntry& failback) {
-  return failback.last_kind == "dirty" && failback.problem.id != Msg::end_way_back_waits &&
-         failback.problem.id != Msg::end_no_way_back &&
-         failback.problem.id != Msg::end_way_back_out_of_hours;
-}
-
 void finish_recovery(Healing& healer, JournalState& state, Journal& journal) {
   Aftercare(healer, state, journal).go();
+}
+
+void look_after_users(Healing& healer, JournalState& state, Journal& journal) {
+  Aftercare(healer, state, journal).serve_users({});
 }
 
 }  // namespace ernstfall

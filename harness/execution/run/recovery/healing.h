@@ -4,6 +4,7 @@
 #include "harness/execution/inject/journal.h"
 #include "harness/execution/run/recovery/heal.h"
 #include "harness/execution/run/recovery/redundancy.h"
+#include "harness/execution/run/recovery/service_care.h"
 
 namespace ernstfall {
 
@@ -12,9 +13,9 @@ struct Healing {
   const HealOptions& options;
   const std::stop_token& stop;
   HealReport report = {};
-  bool has_repaired = false;    // in this round or an earlier one
-  bool is_repeating = false;    // this is not the first round
-  std::string unrecorded = {};  // why the journal takes no records; the work goes on
+  CareSoFar care = {};         // in this round and earlier ones
+  bool is_repeating = false;   // this is not the first round
+  bool awaits_return = false;  // of a node or a link, without which users cannot be served
 
   void say(const std::string& text) const { options.say(text); }
   void done(const std::string& text) {
@@ -26,16 +27,14 @@ struct Healing {
     report.problems.push_back(text);
   }
   bool may_wait() const;  // for a long resync, or to begin a failback
-  void record(Journal& journal, std::string_view kind, nlohmann::json fields);
-  void mark_clean(const UndoEntry& entry, Journal& journal);
+  void note(Journal& journal, Record kind, nlohmann::json fields) const;
+  void mark_clean(const UndoEntry& entry, Journal& journal) const;
   // For a cluster of which no journal tells what was done to it.
   void switch_all_on();
   void sweep_all();
   Redundancy wait_for_redundancy(RedundancyWait wait = {});
 };
 
-// The failback was tried, and one of its steps failed.
-bool has_failed(const UndoEntry& failback);
 // For everybody but the owner's own `heal`.
 inline bool has_tries_left(const UndoEntry& failback) {
   constexpr int kUnattendedTriesMax = 3;
@@ -44,5 +43,7 @@ inline bool has_tries_left(const UndoEntry& failback) {
 
 // Once a run's faults are undone: redundancy, the failback, the service, and the comparison.
 void finish_recovery(Healing& healer, JournalState& state, Journal& journal);
+// Only the service, for a run that still has a fault in effect.
+void look_after_users(Healing& healer, JournalState& state, Journal& journal);
 
 }  // namespace ernstfall

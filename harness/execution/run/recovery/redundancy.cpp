@@ -77,7 +77,8 @@ class RedundancyWatch {
     result_.trouble = redundancy_trouble(state, cluster_);
     if (result_.trouble.empty() && result_.resync.elapsed().count() > 0)
       result_.resync.take(steady_now(), 0);
-    return !result_.trouble.empty() && !gave_up_connecting(state) && !deadline().expired();
+    if (result_.trouble.empty() || gave_up_connecting(state) || deadline().expired()) return false;
+    return !stuck_after_.expired() || wait_.while_stuck();
   }
   Deadline deadline() const { return stalled_.at_most(latest_.remaining()); }
   bool is_long() const { return result_.resync.elapsed() >= cluster_.scaled(kLongTransfer); }
@@ -119,6 +120,7 @@ class RedundancyWatch {
   Redundancy result_;
   Deadline stalled_ = Deadline::after(wait_.patience);
   Deadline latest_ = Deadline::after(std::max(wait_.patience, wait_.resync_max.value_or(Nanos())));
+  Deadline stuck_after_ = Deadline::after(cluster_.scaled(kLongTransfer));
   Deadline next_word_ = Deadline::after({});
   std::optional<Deadline> alone_until_;
 };

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "harness/execution/inject/journal_state.h"
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/lang/text.h"
 
@@ -42,6 +43,8 @@ struct RedundancyWait {
   std::set<std::string> other_resources = {};
   // Called at each look once a resync turns out to be long; false ends the wait.
   std::function<bool()> during_long_resync = [] { return true; };
+  // The same once the wait is long, and no resync is running.
+  std::function<bool()> while_stuck = [] { return true; };
   Say say = [](std::string_view) {};
 
   // Adds the resources that were healthy in `before` (from state_to_json()).
@@ -52,6 +55,8 @@ struct Redundancy {
   Text trouble;          // empty: restored
   bool pending = false;  // a resync is still making progress
   ResyncProgress resync;
+
+  Open state() const { return pending ? Open::waits_for_resync : Open::waits_for_redundancy; }
 };
 
 // Gives up early if DRBD is StandAlone.

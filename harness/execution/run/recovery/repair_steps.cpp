@@ -28,14 +28,25 @@ Status take_repair(const NodeSet& nodes, Journal& journal, const std::vector<Rem
   undo.id = kResumeUndoId;
   undo.what = "runbook.suspend for the repair";
   undo.undo.assign(owed.begin(), owed.end());
-  // Users must not wait for a disk of ours, so the repair goes on without these records.
-  (void)journal.record("undo-planned", undo_to_json(undo));
-  (void)journal.record("applying", {{"id", undo.id}});
+  journal.note(Record::undo_planned, undo_to_json(undo));
+  journal.note(Record::applying, {{"id", undo.id}});
   Status repaired = take_steps(nodes, steps, report, stop);
-  const Status resumed = repaired ? repaired : take_steps(nodes, owed, report, {});
-  (void)(resumed ? journal.record("clean", {{"id", undo.id}})
-                 : journal.leave_open(undo, message_of(resumed.error()), false));
+  if (const Status resumed = repaired ? repaired : take_steps(nodes, owed, report, {}))
+    journal.note(Record::clean, {{"id", undo.id}});
+  else
+    journal.leave_open(undo, Open::failed, message_of(resumed.error()));
   return repaired;
+}
+
+Status take_first_aid(const NodeSet& nodes, Journal& journal, const FirstAid& aid,
+                      const StepReport& report, const std::stop_token& stop) {
+  ERNSTFALL_TRY(std::vector<RemoteAction> steps, runbook_actions(aid.safe_steps, nodes.cluster()));
+  for (RemoteAction& step : steps)
+    if (step.name.empty()) step.name = shell_quote(step.masked().words);
+  const JournalState run = journal.state();
+  const bool moves = !aid.serves_from.empty() && aid.serves_from != run.former_primary();
+  if (moves && run.open(kRunbookUndoId) == nullptr) owe_failback(nodes.cluster(), journal);
+  return take_repair(nodes, journal, steps, report, stop);
 }
 
 }  // namespace ernstfall

@@ -29,12 +29,6 @@ bool forces_promotion(const RemoteAction& step) {
   return parse_step(step.argv).is_forced;
 }
 
-std::string former_primary(const nlohmann::json& before) {
-  for (const auto& [node, sections] : before.items())
-    if (json_text_at(sections, {"drbd"}).starts_with("Primary")) return node;
-  return {};
-}
-
 // DRBD 8.4 calls a disconnected copy UpToDate however much the Primary has written since.
 Status check_may_return(const ClusterFacts& state, const std::string& home) {
   const DrbdNodeState* replica = state.replica(home);
@@ -82,10 +76,6 @@ bool is_done_already(const NodeSet& nodes, const RemoteAction& step, const std::
 Status return_step_by_step(const NodeSet& nodes, const UndoEntry& entry, std::string home,
                            Nanos patience, const StepReport& report) {
   const std::set<std::string> members = drbd_nodes(nodes.cluster(), {});
-  if (const std::string trouble =
-          redundancy_trouble(observe_replicas(nodes, members, {}), nodes.cluster());
-      !trouble.empty())
-    return fail_with(Errc::refused, Text(Msg::end_no_way_back, {trouble}));
   for (const Action& action : entry.undo) {
     for (const Deadline deadline = Deadline::after(patience); !home.empty();) {
       const ClusterFacts state = observe_replicas(nodes, members, {});
@@ -110,9 +100,10 @@ bool has_mounted(const nlohmann::json& state, const std::string& node, const std
 }
 
 // A service that starts without its volume would serve an empty folder.
-Status check_mounted(const Cluster& cluster, const nlohmann::json& before,
-                     const ClusterFacts& state, const std::string& primary) {
-  const std::string home = former_primary(before);
+Status check_mounted(const Cluster& cluster, const JournalState& run, const ClusterFacts& state,
+                     const std::string& primary) {
+  const std::string home = run.former_primary();
+  const nlohmann::json before = run.before();
   const nlohmann::json now = state_to_json(state);
   for (const Cluster& view : cluster.each_resource()) {
     const std::string& volume = view.drbd->mount;
@@ -129,12 +120,10 @@ Result<std::vector<RemoteAction>> repair_on(const Cluster& cluster, const std::s
   return runbook_actions(steps, cluster);
 }
 
-Result<std::vector<Action>> failback_of_cluster_file(const Cluster& cluster,
-                                                     const FoundLevels& found) {
+Result<UndoEntry> failback_of_cluster_file(const Cluster& cluster, const FoundLevels& found) {
   ERNSTFALL_TRY(auto fitted, fit_steps(runbook_of(cluster).restore, cluster, {}));
   keep_as_found(fitted, &OperatorStep::run, found, cluster, Direction::failback);
-  ERNSTFALL_TRY(const auto steps, runbook_actions(fitted, cluster));
-  return std::vector<Action>(steps.begin(), steps.end());
+  return runbook_actions(fitted, cluster).map(failback_undo);
 }
 
 std::filesystem::path whole_failback_path(const std::filesystem::path& run_folder) {
@@ -154,7 +143,8 @@ Result<std::vector<Action>> whole_failback(const Cluster& cluster, const UndoEnt
   const Json stored = read_json(whole_failback_path(run_folder)).value_or(Json());
   if (std::vector<Action> twin; read_into(json_at(stored, {"undo"}), twin) && !twin.empty())
     return twin;
-  return failback_of_cluster_file(cluster, state.found);
+  ERNSTFALL_TRY(const UndoEntry written, failback_of_cluster_file(cluster, state.found));
+  return written.undo;
 }
 
 // The failback has to wait for a resync, which may take hours. Steps before the promotion, and those
@@ -192,6 +182,20 @@ Result<std::vector<RemoteAction>> runbook_actions(const std::vector<OperatorStep
                        public_words_of(cluster)});
   }
   return actions;
+}
+
+UndoEntry failback_undo(const std::vector<RemoteAction>& steps) {
+  UndoEntry undo;
+  undo.id = kRunbookUndoId;
+  undo.stage = UndoEntry::Stage::restore;
+  undo.what = "the failback";
+  undo.undo.assign(steps.begin(), steps.end());
+  return undo;
+}
+
+void owe_failback(const Cluster& cluster, Journal& journal) {
+  const auto undo = failback_of_cluster_file(cluster, journal.state().found);
+  if (undo && !undo->undo.empty()) journal.note(Record::undo_planned, undo_to_json(*undo));
 }
 
 Status store_whole_failback(const std::filesystem::path& run_folder,
@@ -245,20 +249,27 @@ Status check_failover(const NodeSet& nodes, const std::vector<RemoteAction>& ste
 Status take_failback(const NodeSet& nodes, Journal& journal, Nanos patience,
                      const StepReport& report, const std::stop_token& stop) {
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before it was begun");
-  ERNSTFALL_TRY(const JournalState state, read_journal(journal.run_folder()));
+  const JournalState state = journal.state();
   const UndoEntry* owed = state.open(UndoEntry::Stage::restore);
   if (owed == nullptr) return {};
   UndoEntry entry = *owed;
   const auto steps = whole_failback(nodes.cluster(), entry, state, journal.run_folder());
   if (steps) entry.undo = *steps;
-  std::string home = former_primary(state.before());
+  std::string home = state.former_primary();
   if (home.empty() && !state.damaged_lines.empty()) home = preferred_primary(nodes.cluster());
-  // Users must not wait for a disk of ours, so the failback goes on without these records.
-  (void)journal.record("undoing", {{"id", entry.id}});
+  const ClusterFacts replicas = observe_replicas(nodes, drbd_nodes(nodes.cluster(), {}), {});
+  if (const std::string trouble = redundancy_trouble(replicas, nodes.cluster()); !trouble.empty()) {
+    const Text why(Msg::end_no_way_back, {trouble});
+    journal.leave_open(entry, Open::waits_for_redundancy, why);
+    return fail_with(Errc::refused, why);
+  }
+  journal.note(Record::undoing, {{"id", entry.id}});
   Status back = steps ? return_step_by_step(nodes, entry, home, patience, report)
                       : Status(tl::unexpected(steps.error()));
-  (void)(back ? journal.record("clean", {{"id", entry.id}})
-              : journal.leave_open(entry, message_of(back.error()), false));
+  if (back)
+    journal.note(Record::clean, {{"id", entry.id}});
+  else
+    journal.leave_open(entry, Open::failed, message_of(back.error()));
   return back;
 }
 
@@ -270,9 +281,9 @@ Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const Journa
   const std::string primary = state.primary();
   if (primary.empty()) return fail_with(Errc::refused, Msg::end_no_primary);
   ERNSTFALL_CHECK(check_all_may_return(cluster, state, primary));
-  const Status mounted = check_mounted(cluster, run.before(), state, primary);
+  const Status mounted = check_mounted(cluster, run, state, primary);
   if (!mounted && run.open(UndoEntry::Stage::restore) != nullptr)
-    if (auto rest = rest_of_failover(cluster, former_primary(run.before()), primary, run.found);
+    if (auto rest = rest_of_failover(cluster, run.former_primary(), primary, run.found);
         !rest.empty())
       return rest;
   ERNSTFALL_CHECK(mounted);

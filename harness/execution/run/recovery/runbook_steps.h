@@ -18,6 +18,9 @@ using StepReport = std::function<void(const RemoteAction& step, std::string_view
 
 Result<std::vector<RemoteAction>> runbook_actions(const std::vector<OperatorStep>& steps,
                                                   const Cluster& cluster);
+UndoEntry failback_undo(const std::vector<RemoteAction>& steps);
+// Journals the cluster file's failback, if it has one that fits.
+void owe_failback(const Cluster& cluster, Journal& journal);
 // The journal masks the failback's secrets, so this has to come before it is planned there.
 Status store_whole_failback(const std::filesystem::path& run_folder,
                             std::vector<RemoteAction> steps);

@@ -45,15 +45,13 @@ Status steer_during(NodeSet& nodes, Journal& journal, const FaultPlan& plan,
   const UndoEntry undo = undo_of(kSteeringUndoId, plan);
   Executor executor(nodes);
   // Planning the same id again would erase an undo that is still owed.
-  ERNSTFALL_TRY(const JournalState state, read_journal(journal.run_folder()));
-  for (const UndoEntry& owed : state.undos)
-    if (owed.id == undo.id && !owed.clean)
-      ERNSTFALL_CHECK(carry_out_undo(executor, owed, Deadline::after(step_max), stop));
-  ERNSTFALL_CHECK(journal.record("undo-planned", undo_to_json(undo)));
+  if (const JournalState state = journal.state(); const UndoEntry* owed = state.open(undo.id))
+    ERNSTFALL_CHECK(carry_out_undo(executor, *owed, Deadline::after(step_max), stop));
+  ERNSTFALL_CHECK(journal.record(Record::undo_planned, undo_to_json(undo)));
   Status done = [&]() -> Status {
     NodeDeadMen dead_men(nodes, step_max);
     if (plan.dead_man) ERNSTFALL_CHECK(dead_men.arm(*plan.dead_man, stop));
-    ERNSTFALL_CHECK(journal.record("applying", {{"id", undo.id}}));
+    ERNSTFALL_CHECK(journal.record(Record::applying, {{"id", undo.id}}));
     ERNSTFALL_CHECK(executor.perform(plan.apply.front(), stop));
     ERNSTFALL_CHECK(work());
     // A pod that does not fit there gets its node once the others are open again.
@@ -61,7 +59,7 @@ Status steer_during(NodeSet& nodes, Journal& journal, const FaultPlan& plan,
     return {};
   }();
   ERNSTFALL_CHECK(carry_out_undo(executor, undo, Deadline::after(2 * step_max), {}));
-  ERNSTFALL_CHECK(journal.record("clean", {{"id", undo.id}}));
+  journal.note(Record::clean, {{"id", undo.id}});
   return done;
 }
 

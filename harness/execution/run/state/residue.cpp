@@ -63,10 +63,26 @@ bool is_managed_unit(std::string_view name) {
 // Runs only during a login, on demand, or from a timer. drbd-reactor starts drbd@ with its first
 // attempt to promote; the resource itself is compared anyway.
 bool comes_and_goes(std::string_view name) {
-  return starts_with_any(
-      name, {"user@", "user-runtime-dir@", "ssh@", "sshd@", "dbus.", "dbus-broker.", "polkit.",
-             "packagekit.", "udisks2.", "fwupd", "apt-daily", "anacron.", "logrotate.", "man-db.",
-             "fstrim.", "e2scrub", "systemd-hostnamed.", "systemd-timedated.", "drbd@"});
+  return starts_with_any(name, {"user@",
+                                "user-runtime-dir@",
+                                "ssh@",
+                                "sshd@",
+                                "dbus.",
+                                "dbus-broker.",
+                                "polkit.",
+                                "packagekit.",
+                                "udisks2.",
+                                "fwupd",
+                                "apt-daily",
+                                "anacron.",
+                                "logrotate.",
+                                "man-db.",
+                                "fstrim.",
+                                "e2scrub",
+                                "systemd-hostnamed.",
+                                "systemd-timedated.",
+                                "drbd@",
+                                "ernstfall-flush."});
 }
 
 // The word after `key`; empty: there is none.

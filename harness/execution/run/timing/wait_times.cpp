@@ -112,11 +112,15 @@ RepairWaits repair_waits(const Scenario& scenario, const Cluster& cluster) {
           later};
 }
 
+std::optional<Nanos> outage_budget(const Cluster& cluster, std::optional<Nanos> outage_left) {
+  const std::optional<Nanos> allowed = cluster.guards.outage_max;
+  return allowed && outage_left ? std::min(allowed, outage_left) : allowed ? allowed : outage_left;
+}
+
 FailoverWait failover_wait(const PreflightResult& plan, const Cluster& cluster,
                            std::optional<Nanos> outage_left) {
   FailoverWait wait;
-  wait.at_most = cluster.guards.outage_max;
-  if (outage_left) wait.at_most = wait.limited(*outage_left);
+  wait.at_most = outage_budget(cluster, outage_left);
   const KubernetesWaits waits = kubernetes_waits(plan.settings);
   const Nanos pod_moves = cluster.serves_from_pods() ? waits.not_ready + waits.eviction : Nanos();
   const Nanos starts = cluster.scaled(kServedAfterRunbookMax);

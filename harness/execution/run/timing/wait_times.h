@@ -23,7 +23,8 @@ struct FailoverWait {
 
   Nanos limited(Nanos wanted) const { return std::min(wanted, at_most.value_or(wanted)); }
 };
-// `outage_left`: of a night's budget.
+// The longest that the owner lets users be cut off on purpose. `outage_left`: of a night's budget.
+std::optional<Nanos> outage_budget(const Cluster& cluster, std::optional<Nanos> outage_left);
 FailoverWait failover_wait(const PreflightResult& plan, const Cluster& cluster,
                            std::optional<Nanos> outage_left);
 

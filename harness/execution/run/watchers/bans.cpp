@@ -2,7 +2,6 @@
 #include "harness/execution/run/watchers/bans.h"
 
 #include "harness/foundation/history/kinds.h"
-#include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {
@@ -41,7 +40,7 @@ void watch_for_bans(RunContext& run, const std::stop_token& stop) {
     const bool is_undisturbed = !held_faults && !run.holds_faults;
     if (seen.is_turned_away() && (is_undisturbed || seen.here.status > 0))
       record_turned_away(run, seen.here);
-    if (seen.users.why.id == Msg::users_nobody_answers) run.has_lost_link = true;
+    if (seen.users.reason == UsersReason::nobody_answers) run.has_lost_link = true;
     sleep_until(run.within(std::exchange(pause, std::min(2 * pause, kLongestSecondLookPause))),
                 stop);
   }

@@ -27,11 +27,11 @@ class JournalTest : public ::testing::Test {
  protected:
   void write_life_of_one_undo() {
     Journal journal = *Journal::open(folder_.path());
-    ASSERT_TRUE(journal.record("run-begin", {{"run_id", "r"}, {"cluster", "c"}}));
-    ASSERT_TRUE(journal.record("undo-planned", undo_to_json(power_on_prod())));
-    ASSERT_TRUE(journal.record("applying", {{"id", 0}}));
-    ASSERT_TRUE(journal.record("confirmed", {{"id", 0}}));
-    ASSERT_TRUE(journal.record("clean", {{"id", 0}}));
+    ASSERT_TRUE(journal.record(Record::run_begin, {{"run_id", "r"}, {"cluster", "c"}}));
+    ASSERT_TRUE(journal.record(Record::undo_planned, undo_to_json(power_on_prod())));
+    ASSERT_TRUE(journal.record(Record::applying, {{"id", 0}}));
+    ASSERT_TRUE(journal.record(Record::confirmed, {{"id", 0}}));
+    ASSERT_TRUE(journal.record(Record::clean, {{"id", 0}}));
   }
   std::string text() const { return *read_file(path()); }
   std::filesystem::path path() const { return folder_.path() / "journal.jsonl"; }
@@ -46,13 +46,13 @@ class JournalTest : public ::testing::Test {
 
 TEST_F(JournalTest, AnUndoIsOpenUntilClean) {
   Journal journal = *Journal::open(folder_.path());
-  ASSERT_TRUE(journal.record("undo-planned", undo_to_json(power_on_prod())));
+  ASSERT_TRUE(journal.record(Record::undo_planned, undo_to_json(power_on_prod())));
   EXPECT_TRUE(read_journal(folder_.path())->has_open_undo());
-  ASSERT_TRUE(journal.record("dirty", {{"id", 0}, {"why", "no power"}}));
+  ASSERT_TRUE(journal.record(Record::dirty, {{"id", 0}, {"why", "no power"}}));
   auto state = read_journal(folder_.path());
   EXPECT_TRUE(state->has_open_undo());
   EXPECT_EQ(state->undos.front().problem, "no power");
-  ASSERT_TRUE(journal.record("clean", {{"id", 0}}));
+  ASSERT_TRUE(journal.record(Record::clean, {{"id", 0}}));
   EXPECT_FALSE(read_journal(folder_.path())->has_open_undo());
 }
 
@@ -76,7 +76,7 @@ TEST_F(JournalTest, ARecordAfterACutLineDoesNotRunIntoIt) {
   const std::string whole = text();
   overwrite(whole.substr(0, whole.size() - 5));
   Journal journal = *Journal::open(folder_.path());
-  ASSERT_TRUE(journal.record("clean", {{"id", 0}}));
+  ASSERT_TRUE(journal.record(Record::clean, {{"id", 0}}));
   const auto state = read_journal(folder_.path());
   ASSERT_TRUE(state) << to_string(state.error());
   EXPECT_FALSE(state->has_open_undo());
@@ -96,7 +96,7 @@ TEST_F(JournalTest, ABadLineIsNamedAndTheOthersAreRead) {
 
 TEST_F(JournalTest, TheCopyStandsInForADamagedUndo) {
   Journal journal = *Journal::open(folder_.path());
-  ASSERT_TRUE(journal.record("undo-planned", undo_to_json(power_on_prod())));
+  ASSERT_TRUE(journal.record(Record::undo_planned, undo_to_json(power_on_prod())));
   std::fstream(path(), std::ios::in | std::ios::out) << std::string(20, '\0');
   EXPECT_EQ(read_journal(folder_.path())->undos.at(0).undo.size(), 1U);
   journal.retire();
@@ -108,7 +108,7 @@ TEST_F(JournalTest, TheCopyStandsInForADamagedUndo) {
 TEST_F(JournalTest, AnUndoWithADamagedStepIsOwedAndHasNoStepToTake) {
   nlohmann::json line = undo_to_json(power_on_prod());
   line["undo"][0].erase("operation");
-  ASSERT_TRUE(Journal::open(folder_.path())->record("undo-planned", line));
+  ASSERT_TRUE(Journal::open(folder_.path())->record(Record::undo_planned, line));
   const JournalState state = read_journal(folder_.path()).value();
   EXPECT_TRUE(state.has_open_undo());
   EXPECT_TRUE(state.undos.at(0).steps_are_lost);
@@ -118,7 +118,7 @@ TEST_F(JournalTest, AnUndoWithADamagedStepIsOwedAndHasNoStepToTake) {
 
 TEST_F(JournalTest, ARecordForAnUndoThatWasNeverPlannedSaysThatItIsOwed) {
   Journal journal = *Journal::open(folder_.path());
-  ASSERT_TRUE(journal.record("applied", {{"id", 7}}));
+  ASSERT_TRUE(journal.record(Record::applied, {{"id", 7}}));
   const JournalState state = read_journal(folder_.path()).value();
   EXPECT_TRUE(state.has_open_undo());
   EXPECT_TRUE(state.undos.at(0).steps_are_lost);

@@ -16,9 +16,9 @@ class SilentHarness : public testing::Test {
   SilentHarness() {
     const auto last = std::chrono::steady_clock::now() - std::chrono::seconds(10);
     std::ofstream(folder_.path() / "heartbeat") << last.time_since_epoch().count();
-    record("run-begin", {{"run_id", "20261223T082943Z-kill-prod"}, {"cluster", "homelab"}});
+    record(Record::run_begin, {{"run_id", "20261223T082943Z-kill-prod"}, {"cluster", "homelab"}});
   }
-  void record(const char* kind, const nlohmann::json& fields = nlohmann::json::object()) {
+  void record(Record kind, const nlohmann::json& fields = nlohmann::json::object()) {
     auto journal = Journal::open(folder_.path());
     ASSERT_TRUE(journal) << to_string(journal.error());
     const auto written = journal->record(kind, fields);
@@ -44,7 +44,7 @@ TEST_F(SilentHarness, InTheMiddleOfARunItIsHealedFor) {
 }
 
 TEST_F(SilentHarness, AfterItsRunNobodyHeals) {
-  record("run-end");
+  record(Record::run_end);
   EXPECT_EQ(keep_with(std::chrono::seconds(5)), 0);
   EXPECT_EQ(keep_with(std::chrono::minutes(1)), 0);
 }

@@ -43,7 +43,7 @@ class HealTest : public ::testing::Test {
   }
   const std::filesystem::path& run() const { return folder_.path(); }
 
-  void journal(std::string_view kind, const nlohmann::json& fields) {
+  void journal(Record kind, const nlohmann::json& fields) {
     ASSERT_TRUE(Journal::open(run())->record(kind, fields));
   }
   void plan_power_on(const std::string& boot_id) {
@@ -52,7 +52,7 @@ class HealTest : public ::testing::Test {
     entry.node = "prod";
     entry.undo = {SwitchPower{"prod", SwitchPower::Operation::on, {}}};
     entry.undone = {NodeIsBack{"prod", boot_id, false}};
-    journal("undo-planned", undo_to_json(entry));
+    journal(Record::undo_planned, undo_to_json(entry));
   }
   Result<HealReport> heal() {
     write_cluster_file();
@@ -66,7 +66,7 @@ class HealTest : public ::testing::Test {
 };
 
 TEST_F(HealTest, NothingOpenMeansNothingIsTouched) {
-  journal("run-begin", {{"run_id", "r"}, {"cluster", "sim"}});
+  journal(Record::run_begin, {{"run_id", "r"}, {"cluster", "sim"}});
   const auto report = heal();
   ASSERT_TRUE(report) << to_string(report.error());
   EXPECT_TRUE(report->was_clean);
@@ -76,7 +76,7 @@ TEST_F(HealTest, NothingOpenMeansNothingIsTouched) {
 TEST_F(HealTest, PowersOnANodeWhoseHarnessDied) {
   sim_["prod"].on = false;
   plan_power_on(sim_["prod"].boot_id());
-  journal("confirmed", {{"id", 0}});
+  journal(Record::confirmed, {{"id", 0}});
   const auto report = heal();
   ASSERT_TRUE(report) << to_string(report.error());
   EXPECT_TRUE(report->clean()) << ::testing::PrintToString(report->problems);
@@ -86,7 +86,7 @@ TEST_F(HealTest, PowersOnANodeWhoseHarnessDied) {
 
 TEST_F(HealTest, ANodeThatWasNeverTouchedIsCleanToo) {
   plan_power_on(sim_["prod"].boot_id());
-  journal("applying", {{"id", 0}});
+  journal(Record::applying, {{"id", 0}});
   const auto report = heal();
   ASSERT_TRUE(report);
   EXPECT_TRUE(report->clean()) << ::testing::PrintToString(report->problems);
@@ -108,7 +108,7 @@ INSTANTIATE_TEST_SUITE_P(WithAndWithoutKured, HealLockTest, ::testing::Bool());
 
 // A harness that was killed gives kured's lock back by its heal, not after half an hour.
 TEST_P(HealLockTest, GivesBackTheLocksThatTheRunHeld) {
-  journal("lock-planned", {{"owner", "r on here"}, {"reboots", GetParam()}});
+  journal(Record::lock_planned, {{"owner", "r on here"}, {"reboots", GetParam()}});
   std::atomic<bool> asked_for_kured = false;
   sim_["prod"].script = [&](const RemoteCommand& command) {
     asked_for_kured = asked_for_kured || command.argv.back() == "look";
@@ -124,13 +124,13 @@ TEST_P(HealLockTest, GivesBackTheLocksThatTheRunHeld) {
 TEST_F(HealTest, TheRunbooksFailbackComesAfterTheFault) {
   sim_["prod"].on = false;
   plan_power_on(sim_["prod"].boot_id());
-  journal("confirmed", {{"id", 0}});
+  journal(Record::confirmed, {{"id", 0}});
   UndoEntry restore;
   restore.id = 1000;
   restore.stage = UndoEntry::Stage::restore;
   restore.what = "the failback";
   restore.undo = {RemoteAction{"demote", "mirror", {"drbdadm", "secondary", "r0"}}};
-  journal("undo-planned", undo_to_json(restore));
+  journal(Record::undo_planned, undo_to_json(restore));
   bool prod_was_on = false;
   sim_["mirror"].answer = [&](const RemoteCommand&) {
     prod_was_on = sim_["prod"].on;
@@ -151,7 +151,7 @@ TEST_F(HealTest, ADifferenceToTheStateBeforeTheRunIsAProblem) {
   sim_["mirror"].state_text = "== qdisc\nqdisc noqueue\n";
   const ClusterFacts before =
       observe_cluster(*sim_.set, StateDepth::fingerprint, testing_support::soon(), {});
-  journal("initial-state", {{"state", state_to_json(before).dump()}});
+  journal(Record::initial_state, {{"state", state_to_json(before).dump()}});
   sim_["prod"].state_text = "== qdisc\nqdisc netem delay 100ms\n";
   const auto differences = state_differences(
       state_to_json(before),
@@ -173,8 +173,8 @@ TEST_F(HealTest, TheFolderOfACanaryIsWatchedBesideTheFingerprint) {
 
 TEST_F(HealTest, TheFolderOfACanaryIsRemovedWhereTheVolumeIs) {
   sim_.cluster.drbd = DrbdConfig{"r0", {"prod", "mirror"}};
-  journal("run-begin", {{"run_id", "r"}, {"cluster", "sim"}});
-  journal("files-planned", {{"canary_path", "/srv/cloud"}});  // the older form
+  journal(Record::run_begin, {{"run_id", "r"}, {"cluster", "sim"}});
+  journal(Record::files_planned, {{"canary_path", "/srv/cloud"}});  // the older form
   EXPECT_THAT(read_journal(run())->canary_paths, ElementsAre("/srv/cloud"));
   int asked = 0;
   const auto script = [&asked](int exit_code) {
@@ -202,7 +202,7 @@ TEST_F(HealTest, TheFolderOfACanaryIsRemovedWhereTheVolumeIs) {
 // Planted: two canaries on two volumes, one of which is mounted on the other node.
 TEST_F(HealTest, EveryCanaryOfARunIsRemoved) {
   sim_.cluster.drbd = DrbdConfig{"r0", {"prod", "mirror"}};
-  journal("run-begin", {{"run_id", "r"}, {"cluster", "sim"}});
+  journal(Record::run_begin, {{"run_id", "r"}, {"cluster", "sim"}});
   Scenario scenario;
   for (const char* path : {"/srv/cloud", "/srv/mail", "/srv/cloud"}) {
     LoadSpec load;
@@ -211,7 +211,7 @@ TEST_F(HealTest, EveryCanaryOfARunIsRemoved) {
     scenario.loads.push_back(load);
   }
   scenario.loads.emplace_back();  // one that writes into the service
-  journal("files-planned", {{"canary_paths", canary_paths(scenario)}});
+  journal(Record::files_planned, {{"canary_paths", canary_paths(scenario)}});
   std::vector<std::string> removed;
   const auto holds = [&removed](const std::string& node, const std::string& path) {
     return [&removed, node, path](const RemoteCommand& command) {
@@ -242,8 +242,8 @@ class HealFilesTest : public HealTest {
     const std::filesystem::path secret = folder_.path() / "secret";
     ASSERT_TRUE(write_file_atomic(secret, mocks::FakeWebdav::kPassword, 0600));
     sim_.cluster.service->password = {SecretRef::Kind::file, secret.string()};
-    journal("run-begin", {{"run_id", "r"}, {"cluster", "sim"}});
-    journal("files-planned", {{"canary_paths", {"/srv/cloud", "/srv/mail"}}});
+    journal(Record::run_begin, {{"run_id", "r"}, {"cluster", "sim"}});
+    journal(Record::files_planned, {{"canary_paths", {"/srv/cloud", "/srv/mail"}}});
     const auto http = sim_.http(RunClock{});
     ASSERT_TRUE(http);
     ASSERT_TRUE(make_service_folder(**http, *sim_.cluster.service, "r",
@@ -292,15 +292,15 @@ class HealClusterTest : public HealTest {
   void SetUp() override {
     options_.runs_root = run() / "runs";
     ASSERT_TRUE(make_directories(old_run()));
-    old_journal("run-begin", {{"run_id", "old"}, {"cluster", "sim"}});
+    old_journal(Record::run_begin, {{"run_id", "old"}, {"cluster", "sim"}});
     UndoEntry fault;
     fault.what = "node.power-off on prod";
     fault.node = "prod";
-    old_journal("undo-planned", undo_to_json(fault));
-    old_journal("applying", {{"id", 0}});
+    old_journal(Record::undo_planned, undo_to_json(fault));
+    old_journal(Record::applying, {{"id", 0}});
   }
   std::filesystem::path old_run() const { return options_.runs_root / "old"; }
-  void old_journal(std::string_view kind, const nlohmann::json& fields) {
+  void old_journal(Record kind, const nlohmann::json& fields) {
     ASSERT_TRUE(Journal::open(old_run())->record(kind, fields));
   }
   Result<HealReport> heal_all() { return heal_cluster(sim_.cluster, options_, {}); }
@@ -344,7 +344,7 @@ TEST_F(HealClusterTest, WhatIsProvenCleanDoesNotRefuseTheNextRun) {
 }
 
 TEST_F(HealClusterTest, ARunOfAnotherClusterIsLeftAlone) {
-  old_journal("run-begin", {{"run_id", "old"}, {"cluster", "elsewhere"}});
+  old_journal(Record::run_begin, {{"run_id", "old"}, {"cluster", "elsewhere"}});
   ASSERT_TRUE(heal_all());
   EXPECT_TRUE(read_journal(old_run())->has_open_undo());
 }
@@ -355,7 +355,7 @@ TEST_F(HealClusterTest, AFailbackAndAResidueStayOpenAndAreNamed) {
     UndoEntry entry;
     entry.id = stage == UndoEntry::Stage::restore ? 8 : 9;
     entry.stage = stage;
-    old_journal("undo-planned", undo_to_json(entry));
+    old_journal(Record::undo_planned, undo_to_json(entry));
   }
   const auto report = heal_all();
   ASSERT_TRUE(report) << to_string(report.error());

@@ -38,8 +38,8 @@ class AfterTheUndo : public ::testing::Test {
     sim_.service = &service_;
     sim_.cluster.drbd = DrbdConfig{"r0", {"prod", "mirror"}};
     primary_is("prod");
-    record("run-begin", {{"run_id", "r"}, {"cluster", "sim"}});
-    record("initial-state",
+    record(Record::run_begin, {{"run_id", "r"}, {"cluster", "sim"}});
+    record(Record::initial_state,
            {{"state", state_to_json(observe_replicas(*sim_.set, {"prod", "mirror"}, {})).dump()}});
     for (const auto& [name, node] : sim_.nodes)
       node->answer = [this, name = name](const RemoteCommand& command) {
@@ -51,7 +51,7 @@ class AfterTheUndo : public ::testing::Test {
         return done;
       };
   }
-  void record(std::string_view kind, const nlohmann::json& fields) {
+  void record(Record kind, const nlohmann::json& fields) {
     EXPECT_TRUE(journal_.record(kind, fields));
   }
   void primary_is(const std::string& primary) {
@@ -67,7 +67,7 @@ class AfterTheUndo : public ::testing::Test {
     back.stage = UndoEntry::Stage::restore;
     back.undo = {RemoteAction{"stop", "mirror", {"stop"}},
                  RemoteAction{"promote", "prod", {"promote"}}};
-    record("undo-planned", undo_to_json(back));
+    record(Record::undo_planned, undo_to_json(back));
   }
   void prod_resyncs(int kib, int kib_per_look) {
     left_kib_ = kib;
@@ -87,7 +87,7 @@ class AfterTheUndo : public ::testing::Test {
     service.password = {SecretRef::Kind::file, (folder_.path() / "secret").string()};
     service.timeout = 1min;
     EXPECT_TRUE(write_file_atomic(service.password.name, mocks::FakeWebdav::kPassword, 0600));
-    record("service-answered", {{"uploads", true}});
+    record(Record::service_answered, {{"uploads", true}});
     service_.set_read_only(true);
     if (with_repair)
       sim_.cluster.runbook.emplace().repair = {{"restart", "{service-node}", {"restart"}}};
@@ -189,7 +189,7 @@ TEST_F(AfterTheUndo, BrokenUploadsAreRepairedWhereTheServiceIsWithoutWaitingForT
 }
 
 TEST_F(AfterTheUndo, NeitherARepairNorALostFailbackResumesWhatTheOwnerHadSuspended) {
-  record("initial-state",
+  record(Record::initial_state,
          {{"state", state().initial_state}, {"found", {{"kustomization/flux-system/a", 0}}}});
   uploads_break(true);
   Runbook& runbook = *sim_.cluster.runbook;
@@ -197,7 +197,7 @@ TEST_F(AfterTheUndo, NeitherARepairNorALostFailbackResumesWhatTheOwnerHadSuspend
                     {"restart", "prod", {"restart"}},
                     {"go on", "prod", {"flux", "resume", "kustomization", "a"}}};
   runbook.steps = runbook.restore = {runbook.repair.back(), {"back", "prod", {"promote"}}};
-  record("undoing", {{"id", kRunbookUndoId}});
+  record(Record::undoing, {{"id", kRunbookUndoId}});
   after_step_ = [this] { service_.set_read_only(steps_.size() < 3); };
   EXPECT_THAT(heal().problems, IsEmpty());
   EXPECT_THAT(steps_, ElementsAre("promote on prod", "flux on prod", "restart on prod"));
@@ -208,7 +208,7 @@ TEST_F(AfterTheUndo, AMaskIsNeverRunInPlaceOfASecret) {
   sim_.cluster.runbook.emplace().steps = {{"go", "mirror", {"promote"}}};
   sim_.cluster.runbook->restore = {{"stop", "mirror", {"stop"}},
                                    {"promote", "prod", {"promote", "{masked}"}}};
-  record("undoing", {{"id", kRunbookUndoId}});
+  record(Record::undoing, {{"id", kRunbookUndoId}});
   EXPECT_THAT(heal().problems, ElementsAre(HasSubstr("{masked} in place of an argument")));
   EXPECT_THAT(steps_, IsEmpty());
 }

@@ -41,7 +41,7 @@ TEST(StoredSteps, HealTakesThemWholeAndLeavesNoSecretInTheRunFolder) {
   UndoEntry failback;
   failback.stage = UndoEntry::Stage::restore;
   failback.undo = {actions.front()};
-  ASSERT_TRUE(Journal::open(folder.path())->record("undo-planned", undo_to_json(failback)));
+  ASSERT_TRUE(Journal::open(folder.path())->record(Record::undo_planned, undo_to_json(failback)));
   const auto files_with_secret = [&folder] {
     Argv found;
     for (const auto& file : std::filesystem::directory_iterator(folder.path()))
