@@ -69,7 +69,8 @@ ExecResult apply(Machine& machine, const std::string& token, const std::string& 
   const auto mark = machine.marks.find(token);
   if (mark == machine.marks.end() || mark->second.undo_begun)
     return fails_if("not applied: its undo has begun already");
-  if (!contains(Argv{"filter", "hold", "kill", "disconnect", "fill"}, program))
+  // A link that is shaped stays as quick as it was.
+  if (!contains(Argv{"filter", "hold", "kill", "disconnect", "fill", "shape"}, program))
     ADD_FAILURE() << "the simulation has no fault script " << program;
   mark->second.program = program;
   mark->second.applied_at = steady_now();

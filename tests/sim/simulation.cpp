@@ -164,7 +164,11 @@ Result<HealReport> Simulation::heal(const std::filesystem::path& run_folder,
 }
 
 void Simulation::wait_for_keepers() const {
-  while (world.keepers_at_work + world.late_orders + nodes_away_ > 0) pass(1s);
+  // A keeper waits a day for somebody to mend a split brain, and its first hour shows all it does.
+  for (Nanos split_for{}; world.keepers_at_work + world.late_orders + nodes_away_ > 0; pass(1s)) {
+    if (model.is_split()) split_for += 1s;
+    if (split_for > 1h) world.end_keepers();
+  }
 }
 
 void Simulation::at(std::string phase, Nanos after, std::function<void()> event) {

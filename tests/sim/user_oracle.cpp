@@ -22,7 +22,6 @@ bool found_user_served(const Model& model, const Model::Cut& cut) {
 
 void judge_files(Simulation& simulation) {
   Model& model = simulation.model;
-  if (simulation.cluster.guards.lose_unflushed_writes) return;
   for (const Model::Cut& cut : model.cuts) {
     if (cut.by != By::order) continue;
     EXPECT_THAT(cut.dropped, IsEmpty()) << "an order within its time takes the user's files";
@@ -65,9 +64,10 @@ bool had_free_hand(const Simulation& simulation) {
 
 void judge_user(Simulation& simulation, bool had_free_hand) {
   Model& model = simulation.model;
-  judge_files(simulation);
+  const bool is_protected = !simulation.cluster.guards.lose_unflushed_writes;
+  if (is_protected) judge_files(simulation);
   for (const Model::Cut& cut : model.cuts)
-    if (had_free_hand && cut.by == By::late_order && found_user_served(model, cut))
+    if (is_protected && had_free_hand && cut.by == By::late_order && found_user_served(model, cut))
       judge_late_cut(simulation, cut);
   EXPECT_TRUE(model.server() != nullptr || model.is_split() || has_failed_unseen(simulation))
       << "the user is not served until somebody types a command";

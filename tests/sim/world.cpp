@@ -185,13 +185,20 @@ class SimSwitch final : public PowerSwitch {
     if (late == 0s) return world.model.power(machine, on, Model::Cut::By::order);
     ++world.late_orders;
     Scheduler::get().start_in(Scheduler::kOutside, [&world, &machine, late] {
+      const SteadyTime sent = steady_now();
       pass(late);
+      --world.late_orders;
+      // Nobody could tell such a failure from the order's effect, so it counts as that.
+      if (std::ranges::any_of(world.model.cuts, [&](const Model::Cut& cut) {
+            return cut.machine == &machine && cut.by == Model::Cut::By::failure &&
+                   cut.on_at.value_or(steady_now()) >= sent;
+          }))
+        return;
       world.model.note("the order to switch off arrives");
       const bool is_in_time = late < kPowerOrderMax;
       world.model.power(machine, false,
                         is_in_time ? Model::Cut::By::order : Model::Cut::By::late_order);
       world.model.step();
-      --world.late_orders;
     });
   }
 
@@ -289,7 +296,8 @@ Result<std::unique_ptr<Keeper>> SimWorld::keeper(const std::filesystem::path&,
                                                  Nanos timeout, double) const {
   ERNSTFALL_CHECK(write_file_atomic(run_folder / "heartbeat", ""));
   ++keepers_at_work;
-  Scheduler::get().start_in(Scheduler::kOutside, [this, run_folder, timeout] {
+  keepers_.push_back(Scheduler::get().new_process());
+  Scheduler::get().start_in(keepers_.back(), [this, run_folder, timeout] {
     const auto say = [this](std::string_view text) { model.note("keeper: " + std::string(text)); };
     (void)keep_run(run_folder, timeout,
                    {.say = say, .world = this, .tell = owner(), .advise = ask_for_first_aid});
@@ -297,6 +305,11 @@ Result<std::unique_ptr<Keeper>> SimWorld::keeper(const std::filesystem::path&,
   });
   pass(1ms);  // it arms itself
   return std::make_unique<SimKeeper>(run_folder, timeout);
+}
+
+void SimWorld::end_keepers() const {
+  for (const Scheduler::Process keeper : std::exchange(keepers_, {})) Scheduler::get().kill(keeper);
+  keepers_at_work = 0;
 }
 
 TellOwner SimWorld::owner() const {

@@ -42,6 +42,7 @@ class SimWorld final : public World {
   Result<std::string> address_of(const std::string&) const override { return model.load.address; }
   Result<std::string> ask_locally(const Argv&, const std::stop_token&) const override { return ""; }
 
+  void end_keepers() const;
   TellOwner owner() const;
   bool line_is_up() const { return steady_now() >= mishaps.line_down_until; }
 
@@ -57,6 +58,9 @@ class SimWorld final : public World {
   mutable int late_orders = 0;            // on their way
   mutable std::vector<std::string> told;  // to the owner
   mutable std::vector<OwnerNews::Kind> news_told;
+
+ private:
+  mutable std::vector<Scheduler::Process> keepers_;
 };
 
 }  // namespace ernstfall::sim

@@ -71,6 +71,8 @@ class Recovery {
     report_.phases = std::move(timeline.phases);
     report_.recovery = std::move(timeline.recovery);
     take_redundancy();
+    // The steps that follow the loss of a node are not those of the fault.
+    if (!facts_.lost_nodes.empty()) return;
     report_.predictions = predict(about(main_, &report_.path), report_.recovery);
   }
 

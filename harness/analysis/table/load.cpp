@@ -34,8 +34,11 @@ Text owed_text(const JournalState& journal) {
 }
 
 // The order may arrive after the history has ended. Users were protected from no such cut.
-void take_overdue_order(Aftermath& aftermath, const JournalState& journal) {
+void take_overdue_order(RunReport& report, const JournalState& journal) {
   if (!journal.late_cut && !journal.is_watched()) return;
+  if (report.verdict == RunVerdict::inconclusive)
+    report.next_steps = {Msg::next_after_overdue_order};
+  Aftermath& aftermath = report.aftermath;
   aftermath.protection_took_ns.reset();
   aftermath.overdue_order =
       journal.late_cut ? late_cut_text(*journal.late_cut) : Text(Msg::end_order_unanswered);
@@ -101,7 +104,7 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
   if (journal.is_pending())
     std::erase_if(run.report.next_steps,
                   [](const Text& step) { return step.id == Msg::next_redundancy; });
-  take_overdue_order(run.report.aftermath, journal);
+  take_overdue_order(run.report, journal);
   run.report.accepted_residue = journal.accepted;
   if (const std::string version = text_of(meta, "program_version"); !version.empty())
     run.report.versions.emplace("ernstfall", version);

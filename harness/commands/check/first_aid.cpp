@@ -33,7 +33,10 @@ FirstAid ask_for_first_aid(const NodeSet& nodes, const std::stop_token& stop) {
   FirstAid aid{.absent = first_aid::absent_nodes(now.state, facts),
                .findings = sentences(now.advice.reasons)};
   aid.may_pass = !aid.absent.empty() || outage::may_pass(now.advice);
-  if (!now.advice.options.empty()) aid.to_do = now.advice.options.front().title;
+  for (const outage::Option& option : now.advice.options)
+    aid.to_do = aid.to_do.empty()
+                    ? option.title
+                    : Text(Msg::now_and_then, {inner(aid.to_do), inner(option.title)});
   const outage::Option* const safe = outage::unattended_option(now.advice);
   const Procedure* const procedure =
       safe == nullptr ? nullptr

@@ -65,6 +65,7 @@ MESSAGE(why_spoiled, "This was not the test that the scenario describes: {0}.", 
 MESSAGE(spoiled_time, "{0} began {1} after the first fault instead of {2}", "{0} begann {1} nach der ersten Störung statt nach {2}")
 MESSAGE(spoiled_overlap, "{0} was over before {1} began", "{0} war vorbei, bevor {1} begann")
 MESSAGE(next_after_lost_node, "find out why the node went down, see that `ernstfall check` finds the cluster whole, and run this again", "klären, warum der Knoten ausfiel, mit `ernstfall check` prüfen, dass der Cluster heil ist, und den Lauf wiederholen")
+MESSAGE(next_after_overdue_order, "find out why the power control did not obey within a minute, and cut no power with it until then", "klären, warum die Stromsteuerung nicht binnen einer Minute folgte, und bis dahin keinen Strom mit ihr abschalten")
 MESSAGE(next_keep_time, "run this again; if the faults miss each other once more, give the earlier one a longer `hold`, or raise `time_scale`", "den Lauf wiederholen; verfehlen sich die Störungen erneut, der früheren ein längeres `hold` geben oder `time_scale` erhöhen")
 MESSAGE(why_not_seen, "The fault was not seen to take effect, so this run proves nothing.", "Die Wirkung der Störung wurde nicht beobachtet; dieser Lauf beweist daher nichts.")
 MESSAGE(why_ended_early, "The fault took effect, but may not have lasted as long as the scenario asks.", "Die Störung hat gewirkt, aber vielleicht nicht so lange angehalten, wie das Szenario verlangt.")

@@ -103,6 +103,7 @@ MESSAGE(now_loses_writes, "This destroys what {0} has written alone ({1}).", "Da
 MESSAGE(now_unknown_amount, "an unknown amount", "eine unbekannte Menge")
 
 // The titles of procedures.
+MESSAGE(now_and_then, "{0}. {1}", "{0}. {1}")
 MESSAGE(now_otherwise, "Failing that. {0}", "Falls das nicht geht. {0}")
 MESSAGE(now_then, "Then. {0}", "Danach. {0}")
 MESSAGE(now_do_look_at_node, "If it fails there too, see whether {0} has power and a network", "Scheitert es auch dort: nachsehen, ob {0} Strom und Netz hat")

@@ -26,7 +26,8 @@ void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
               "always"});
   keys.duration(
       "outage_max", guards.outage_max, Nanos(0),
-      {"a fault that awaits a failover is undone after this time, or after its own `hold`",
+      {"a fault that awaits a failover is undone after this time, or after its own `hold`; users "
+       "are not held back for longer before one",
        "no limit"});
   keys.flag(
       "cross_kubelet_limits", guards.cross_kubelet_limits,

@@ -178,6 +178,8 @@ void judge_heal(Simulation& simulation) {
     EXPECT_FALSE(healed->clean()) << "it calls a split brain whole";
     return;
   }
+  // That is the owner's to mend, with `check`.
+  if (has_failed_unseen(simulation) && simulation.model.server() != &simulation.model.prod) return;
   EXPECT_THAT(healed->problems, IsEmpty());
   // What a neighbour began is not ours to wait for.
   const Deadline resynced =

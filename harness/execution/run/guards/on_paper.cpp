@@ -1,5 +1,6 @@
 // on_paper: the guards that need no node, for `validate`.
 #include "harness/execution/run/guards/guards.h"
+#include "harness/execution/run/protection/protection.h"
 #include "harness/execution/run/recovery/runbook_steps.h"
 #include "harness/execution/suite/fault_reach.h"
 #include "harness/execution/suite/timetable.h"
@@ -34,11 +35,11 @@ bool hits(const PlannedStep& planned, const std::string& node) {
   return contains(planned.plans, &FaultPlan::node, node);
 }
 
-// A standby that is cut off falls behind, and leaves the Primary with the only good copy.
+// Users are protected only by a standby that has their writes, and one that is cut off has not.
 Status check_no_stale_standby(const std::vector<PlannedStep>& all, const Scenario& scenario,
                               const Cluster& cluster) {
   const std::string primary = preferred_primary(cluster);
-  if (!cluster.drbd || cluster.may_be_destroyed() ||
+  if (!cluster.drbd || !protects_users(cluster) ||
       std::ranges::count_if(cluster.nodes, &Node::has_copy) != 2)
     return {};
   const auto cuts_copies_apart = [&](const PlannedStep& planned) {
@@ -62,8 +63,8 @@ Status check_no_stale_standby(const std::vector<PlannedStep>& all, const Scenari
           cuts_copies_apart(all[cut]) && hits(all[later], primary) &&
           reach_of(all[later].step).takes_copies)
         return fail(Errc::refused,
-                    "last-good-copy: {} would take the copy on {} while {} keeps the other one "
-                    "from being current",
+                    "protect-users: {} on {} could cost users their files, because {} keeps them "
+                    "from the standby",
                     all[later].step.fault, primary, all[cut].step.fault);
   return {};
 }

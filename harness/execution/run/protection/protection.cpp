@@ -25,10 +25,6 @@ constexpr Nanos kRound = std::chrono::seconds(1);  // scaled; between two flushe
 constexpr Nanos kLetIn = std::chrono::seconds(4);
 constexpr Nanos kLookForResetEvery = std::chrono::seconds(2);
 
-bool is_wanted(const Cluster& cluster) {
-  return !cluster.disposable && !cluster.guards.lose_unflushed_writes;
-}
-
 tl::unexpected<Error> cannot_protect(const std::string& node, const Text& why) {
   return fail_with(Errc::refused, Text(Msg::protect_impossible, {node, inner(why)}));
 }
@@ -88,10 +84,14 @@ Argv volumes_of(const Cluster& cluster) {
 }  // namespace
 }  // namespace protection
 
+bool protects_users(const Cluster& cluster) {
+  return !cluster.disposable && !cluster.guards.lose_unflushed_writes;
+}
+
 Status check_protection(const NodeSet& nodes, PlannedStep& planned, const PreflightResult& plan,
                         const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
-  if (!protection::is_wanted(cluster)) return {};
+  if (!protects_users(cluster)) return {};
   for (const Exposure& exposure : exposures_of(planned, plan, cluster)) {
     if (!holds_data(exposure.node, plan.state, cluster)) continue;
     ERNSTFALL_CHECK(protection::plan_hold(nodes, exposure, plan.standpoint, stop));
@@ -104,7 +104,7 @@ Status check_protection(const NodeSet& nodes, PlannedStep& planned, const Prefli
 }
 
 bool get_ready_for_protection(RunContext& run, const std::stop_token& stop) {
-  if (!protection::is_wanted(run.cluster)) return true;
+  if (!protects_users(run.cluster)) return true;
   const std::string primary = run.plan.state.primary();
   const auto exposes_primary = [&](const PlannedStep& planned) {
     return contains(exposures_of(planned, run.plan, run.cluster), &Exposure::node, primary);
@@ -138,7 +138,7 @@ std::vector<Exposure> Protection::exposed_now(const std::stop_token& stop) const
 Status Protection::prepare(const std::stop_token& stop) {
   if (run_.cluster.disposable) return {};
   const std::vector<Exposure> exposed = exposed_now(stop);
-  if (!protection::is_wanted(run_.cluster)) {
+  if (!protects_users(run_.cluster)) {
     unprotected_ = exposed;
     for (const Exposure& exposure : exposed) note_files_at_risk(run_, exposure.node, stop);
     return {};

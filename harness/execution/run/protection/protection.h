@@ -14,6 +14,8 @@
 
 namespace ernstfall {
 
+bool protects_users(const Cluster& cluster);
+
 // For preflight. Errc::refused if users would be exposed, and cannot be protected.
 Status check_protection(const NodeSet& nodes, PlannedStep& planned, const PreflightResult& plan,
                         const std::stop_token& stop);

@@ -11,9 +11,6 @@
 
 namespace ernstfall {
 
-// While it runs on a node, a power cut there would seem to lose nothing.
-inline constexpr std::string_view kFlushUnit = "ernstfall-flush.service";
-
 class OrderWatch {
  public:
   struct Listener {

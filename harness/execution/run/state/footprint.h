@@ -16,6 +16,8 @@ namespace ernstfall {
 
 // The last word of a line of the section "other-drbd" if nothing is wrong with that resource.
 inline constexpr const char* kHealthyResource = "healthy";
+// While it runs on a node, a power cut there would seem to lose nothing. It ends by itself.
+inline constexpr std::string_view kFlushUnit = "ernstfall-flush.service";
 
 // One item of a node's state that differs from before the run.
 struct NodeChange {

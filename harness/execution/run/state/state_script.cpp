@@ -21,7 +21,8 @@ bool is_own_table(const std::vector<std::string>& words) {
 
 // Units of sessions and devices come and go by themselves.
 bool is_lasting(const std::string& unit) {
-  return !starts_with_any(unit, {"ernstfall-", "user@", "session-", "systemd-", "run-", "modprobe@",
+  return unit == kFlushUnit ||
+         !starts_with_any(unit, {"ernstfall-", "user@", "session-", "systemd-", "run-", "modprobe@",
                                  "dev-", "sys-", "dm-event."});
 }
 
@@ -29,7 +30,7 @@ void add_unit(Sections& sections, const std::vector<std::string>& words) {
   if (words.size() < 4) return;
   const std::string& unit = words[0];
   if (words[2] == "failed") add(sections, "failed-units", unit);
-  if (unit.starts_with("ernstfall-")) add(sections, "marks", unit);
+  if (unit.starts_with("ernstfall-") && unit != kFlushUnit) add(sections, "marks", unit);
   const bool is_compared = unit.ends_with(".service") || unit.ends_with(".mount");
   if (!is_compared || !is_lasting(unit)) return;
   if (words[2] == "active") add(sections, "units", unit + " " + words[3]);
