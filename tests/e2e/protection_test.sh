@@ -4,6 +4,8 @@
 # usage: protection_test PROGRAM [--lab NAME] [--topology FILE] [--output FOLDER] CASE...
 #   short_cut  skipped_flush  answers_pass  disk_on_network  without_protection  attended  nightly
 #   "harmless SCENARIO"  "copy_agrees COUNT"  "copy_loses some|nothing"  copy_is_busy  take_durable_uploads
+#   stop_after_order  "late_order SECONDS"  standby_away  failure_in_rehearsal  slow_link_and_cut
+#   beside_database  beside_backup  beside_endless_import
 # With the topology owner-k3s it runs the programs that ERNSTFALL_K3S, ERNSTFALL_OPENCLOUD and
 # ERNSTFALL_DRBD9 name.
 set -uo pipefail
@@ -14,6 +16,7 @@ bring_lab_up
 . "$top/tests/e2e/taking_steps.sh"
 . "$top/tests/e2e/protection/users.sh"
 . "$top/tests/e2e/protection/copies.sh"
+. "$top/tests/e2e/protection/mishaps.sh"
 
 lab_says() { grep -oPm 1 "\b$1: \"?\K[^\", }]+" <<<"$(sed -n '/^service:/,$p' "$files/cluster.yaml")"; }
 node_with() { # ROLE

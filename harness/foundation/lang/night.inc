@@ -73,7 +73,6 @@ MESSAGE(notice_late_cut, "EMERGENCY on {0}: a power cut of a test came late", "N
 MESSAGE(notice_switched_on, "Ernstfall is switching the node on, and writes again when users are served.", "Ernstfall schaltet den Knoten ein und meldet sich wieder, sobald die Nutzer bedient werden.")
 MESSAGE(notice_files_at_risk, "{0}: users are served again, but files may be damaged", "{0}: Die Nutzer werden wieder bedient, aber Dateien können beschädigt sein")
 MESSAGE(notice_files_listed, "{0} real {0|file|files} changed shortly before the cut, and may be damaged. The list is {1}. An upload of the last moments may also be gone without a trace.", "{0} echte {0|Datei wurde|Dateien wurden} kurz vor der Abschaltung geändert und {0|kann|können} beschädigt sein. Die Liste steht in {1}. Ein Upload der letzten Augenblicke kann auch spurlos fehlen.")
-MESSAGE(notice_files_first, "The first is {0}.", "Die erste ist {0}.")
 MESSAGE(notice_files_unknown, "It is unknown which real files the cut may have damaged: {0}.", "Welche echten Dateien die Abschaltung beschädigt haben kann, ist unbekannt: {0}.")
 MESSAGE(notice_do_ask_users, "To do: ask your users to check what they stored at that time.", "Zu tun: Bitten Sie Ihre Nutzer zu prüfen, was sie zu dieser Zeit gespeichert haben.")
 MESSAGE(notice_served_again, "{0}: users are served again", "{0}: Die Benutzer werden wieder bedient")

@@ -32,9 +32,12 @@ read_back() {
   ! grep -qE 'HTTP (425|50[234]|000)' "$work/lost"
 }
 while_users_upload() { # COMMAND...
-  local name read=0
   start_users
   check "$*" "$@"
+  count_losses
+}
+count_losses() {
+  local name read=0
   stop_users
   eventually 90 read_back
   for name in $(user_names); do

@@ -74,9 +74,9 @@ TEST(Claims, HoldForStoredRunsOfRealPrograms) {
     return;
   }
   const testing_support::TempFolder folder;
-  for (const char* archive :
-       {"four-faults/runs", "four-faults/booting-nodes", "four-faults/stranded-pod", "k3d/runs",
-        "stock-k3s/drain-on-real-k3s", "stock-k3s/runs"}) {
+  for (const char* archive : {"four-faults/runs", "four-faults/booting-nodes",
+                              "four-faults/stranded-pod", "four-faults/missed-overlap", "k3d/runs",
+                              "stock-k3s/drain-on-real-k3s", "stock-k3s/runs"}) {
     ProcessSpec tar;
     tar.argv = {"tar", "-xJf", fmt::format("tests/golden/{}.tar.xz", archive), "-C", folder.path()};
     ASSERT_TRUE(run_process_ok(tar, Deadline::after(std::chrono::seconds(60)), {}));

@@ -41,7 +41,9 @@ class InUse : public Simulation {
     judge_user(*this, had_free_hand(*this));
   }
   RunReport report() const { return load_report(last_run, catalogue()).value(); }
-  std::string page() const { return join(words_of(render(report(), {})), " "); }
+  std::string page() const {
+    return join(words_of(replace_all(render(report(), {}), "\n", " ")), " ");
+  }
   Nanos longest_outage() const {
     Nanos longest{};
     for (const Model::Outage& outage : model.outages)

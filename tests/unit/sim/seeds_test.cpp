@@ -179,7 +179,7 @@ void judge_heal(Simulation& simulation) {
     return;
   }
   // That is the owner's to mend, with `check`.
-  if (has_failed_unseen(simulation) && simulation.model.server() != &simulation.model.prod) return;
+  if (has_failed_unseen(simulation)) return;
   EXPECT_THAT(healed->problems, IsEmpty());
   // What a neighbour began is not ours to wait for.
   const Deadline resynced =

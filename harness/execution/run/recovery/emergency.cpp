@@ -15,8 +15,7 @@ namespace {
 Text list_text(const FilesAtRisk& files, const std::filesystem::path& run_folder) {
   if (!files.problem.empty()) return {Msg::notice_files_unknown, {inner(files.problem)}};
   const std::string list = (run_folder / kFilesAtRiskFile).string();
-  const Text first = files.first.empty() ? Text() : Text(Msg::notice_files_first, {files.first[0]});
-  return sentences({Msg::notice_files_listed, {CountValue{files.count}, list}}, first);
+  return {Msg::notice_files_listed, {CountValue{files.count}, list}};
 }
 
 void call_off(const NodeSet& nodes, Journal& journal, const TellOwner& tell) {

@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "harness/analysis/outage/unattended.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/lists.h"
 #include "tests/unit/analysis/outage/promises.h"
@@ -118,17 +119,37 @@ class EveryState : public testing::Test {
       cases_.emplace(name_of(advice.which));
       const Argv broken = broken_promises(state, advice);
       EXPECT_THAT(broken, IsEmpty()) << describe(state, advice);
-      if (!broken.empty()) ++failures_;
+      const bool is_careful = is_careful_unattended(state, advice);
+      EXPECT_TRUE(is_careful) << describe(state, advice);
+      if (!broken.empty() || !is_careful) ++failures_;
     }
     return failures_ < 5;
   }
 
+  // Without a person, nobody is promoted unless every other copy is seen to be no Primary, or
+  // the quorum rules that out.
+  bool is_careful_unattended(const State& state, const Advice& advice) {
+    const Option* const option = unattended_option(advice);
+    const Action* const serve =
+        option != nullptr ? find_by(option->actions, &Action::act, Act::serve) : nullptr;
+    if (serve == nullptr || state.find(serve->node)->is_primary) return true;
+    ++promotions_;
+    const Member& chosen = *state.find(serve->node);
+    const auto is_no_rival = [&chosen](const Member& other) {
+      return &other == &chosen || !other.has_copy || (other.is_up() && !other.is_primary) ||
+             (chosen.uses_quorum && chosen.has_quorum);
+    };
+    return chosen.disk == Disk::up_to_date && std::ranges::all_of(state.members, is_no_rival);
+  }
+
+  int promotions_ = 0;
   std::set<std::string> cases_;
   int failures_ = 0;
 };
 
 TEST_F(EveryState, OfAPairGetsAdviceThatKeepsThePromises) {
   for (const State& state : each_pair(false)) ASSERT_TRUE(holds_for(state));
+  EXPECT_GT(promotions_, 0);
   EXPECT_THAT(cases_,
               testing::IsSupersetOf({"healthy", "degraded", "split-brain", "no-copy", "drbd-down",
                                      "no-primary", "failover", "forced-promotion", "not-mounted"}));

@@ -59,5 +59,15 @@ TEST_F(StoredCauses, TheFigureThatBrokeALimitStandsBesideIt) {
               testing::HasSubstr(R"("verdict": "violated")"));
 }
 
+TEST_F(StoredCauses, FaultsThatMissedEachOtherAreNotHeldAgainstTheRunbook) {
+  ASSERT_NO_FATAL_FAILURE(unpack("tests/golden/four-faults/missed-overlap.tar.xz"));
+  const std::string folder = elsewhere_.path() / "79835929-two-faults-miss-each-other";
+  EXPECT_THAT(
+      join(words_of(replace_all(run({"report", folder}).out, "\n", " ")), " "),
+      testing::AllOf(testing::HasSubstr("INCONCLUSIVE"),
+                     testing::HasSubstr("net.throttle on mirror was over before node.power-off"),
+                     testing::Not(testing::HasSubstr("unbook"))));
+}
+
 }  // namespace
 }  // namespace ernstfall

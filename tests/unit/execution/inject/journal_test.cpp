@@ -3,10 +3,13 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/resource.h>
 
+#include <csignal>
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "harness/foundation/lang/stored.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {
@@ -122,6 +125,43 @@ TEST_F(JournalTest, ARecordForAnUndoThatWasNeverPlannedSaysThatItIsOwed) {
   const JournalState state = read_journal(folder_.path()).value();
   EXPECT_TRUE(state.has_open_undo());
   EXPECT_TRUE(state.undos.at(0).steps_are_lost);
+}
+
+TEST_F(JournalTest, ANoteThatCannotBeWrittenCountsAndIsWrittenBeforeAnyOther) {
+  Journal journal = *Journal::open(folder_.path());
+  ASSERT_TRUE(journal.record(Record::undo_planned, undo_to_json(power_on_prod())));
+  rlimit before{};
+  ::getrlimit(RLIMIT_FSIZE, &before);
+  const rlimit full{text().size(), before.rlim_max};
+  const auto handler = std::signal(SIGXFSZ, SIG_IGN);
+  ::setrlimit(RLIMIT_FSIZE, &full);
+  journal.note(Record::clean, clean_record(0, "seen"));
+  const bool has_caught_up = journal.catch_up().has_value();
+  const bool may_go_on = journal.record(Record::run_end, nlohmann::json::object()).has_value();
+  ::setrlimit(RLIMIT_FSIZE, &before);
+  std::ignore = std::signal(SIGXFSZ, handler);
+  EXPECT_FALSE(has_caught_up);
+  EXPECT_FALSE(may_go_on);
+  EXPECT_FALSE(journal.state().has_open_undo());
+  EXPECT_TRUE(read_journal(folder_.path())->has_open_undo());
+
+  ASSERT_TRUE(journal.record(Record::run_end, nlohmann::json::object()));
+  EXPECT_LT(text().find(R"("clean")"), text().find(R"("run-end")"));
+  EXPECT_THAT(read_journal(folder_.path())->damaged_lines, ::testing::IsEmpty());
+}
+
+TEST_F(JournalTest, OneOfRelease200SaysHowAnUndoStandsOnlyInItsSentence) {
+  const auto state_after = [](const nlohmann::json& dirty) {
+    JournalState state;
+    nlohmann::json line = dirty;
+    line.update({{"kind", "dirty"}, {"id", kRunbookUndoId}});
+    EXPECT_TRUE(state.take_line(line.dump()));
+    return state.undos.at(0).state;
+  };
+  EXPECT_EQ(state_after(put_message("why", {Msg::end_no_way_back, {"x"}}, {})),
+            Open::waits_for_redundancy);
+  EXPECT_EQ(state_after({{"why", "resyncing"}, {"pending", true}}), Open::waits_for_resync);
+  EXPECT_EQ(state_after({{"why", "mount failed"}}), Open::failed);
 }
 
 }  // namespace
