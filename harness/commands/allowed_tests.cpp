@@ -1,7 +1,6 @@
-// allowed_tests: goes by the command line, and else by `nights` in the cluster file.
+// allowed_tests: only the command line allows a fault; `nights.faults` is consent for nights alone.
 #include "harness/commands/allowed_tests.h"
 
-#include "harness/analysis/gate/gate.h"
 #include "harness/analysis/night/plan.h"
 #include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/none_fits.h"
@@ -19,49 +18,79 @@ bool lacks_a_switch(Scenario scenario, const Cluster& cluster) {
   return !check_fault_plans(scenario, cluster);
 }
 
+// A gate and an assessment repeat single runs, and have their own rehearsal.
+bool is_single_fault(const Scenario& scenario) {
+  return !scenario.is_suite() && !is_rehearsal(scenario);
+}
+
+// None: `word` is neither a file nor the name of one in `found`.
+std::optional<std::filesystem::path> file_named(const std::string& word,
+                                                const ScenarioFiles& found) {
+  if (std::error_code ec; std::filesystem::is_regular_file(word, ec)) return word;
+  for (const std::filesystem::path& file : found.files)
+    if (file.stem() == word) return file;
+  return std::nullopt;
+}
+
+Result<Scenario> fault_named(const std::string& word, const ScenarioFiles& found,
+                             const Cluster& cluster) {
+  const auto file = file_named(word, found);
+  if (!file) {
+    note_hidden_scenarios(found);
+    ERNSTFALL_TRY(const std::vector<Scenario> fitting, load_scenarios(cluster, found.files));
+    const auto nearest = nearest_name(word, pluck(fitting, &Scenario::name));
+    return fail(Errc::usage, "--scenario {}: there is no such scenario{}", word,
+                nearest ? "; did you mean " + *nearest + "?" : "");
+  }
+  ERNSTFALL_TRY(const Scenario written, read_scenario(file->string()));
+  if (!is_single_fault(written))
+    return fail_at(Errc::usage, file->string(),
+                   "--scenario expects one run of a fault; `ernstfall run` takes this one");
+  return scenario_for(written, cluster);
+}
+
+Result<std::vector<Scenario>> faults_of_nights(const ScenarioFiles& found, const Cluster& cluster,
+                                               const std::string& folder) {
+  const NightChoice choice = night_choice(cluster);
+  const auto is_chosen = [&choice](const Scenario& one) {
+    return is_single_fault(one) && choice.takes(one);
+  };
+  ERNSTFALL_CHECK(check_own_scenarios(cluster, found.files, is_chosen));
+  ERNSTFALL_TRY(const std::vector<Scenario> fitting, load_nightly_scenarios(cluster, found, false));
+  std::vector<Scenario> chosen = where(fitting, [&](const Scenario& one) {
+    return is_chosen(one) && !lacks_a_switch(one, cluster);
+  });
+  if (chosen.empty())
+    return tl::unexpected(
+        none_fits(cluster, fitting, folder, "belongs to a nightly run and is run once"));
+  return chosen;
+}
+
 }  // namespace
 }  // namespace allowed_tests
 
-Result<std::vector<Scenario>> allowed_faults(const Cluster& cluster, const std::string& folder,
-                                             const Argv& named) {
+Result<NamedFaults> named_faults(const Cluster& cluster, const std::string& folder, Argv named) {
+  using namespace allowed_tests;
   ERNSTFALL_CHECK(check_chosen_words(cluster, folder));
-  if (named.empty() &&
-      cluster.nights.value_or(NightsConfig()).faults == NightsConfig::Faults::never)
-    return std::vector<Scenario>();
+  std::erase(named, kNightRehearsal);
+  NamedFaults faults;
+  if (named.empty()) return faults;
   ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, folder));
-  ERNSTFALL_TRY(std::vector<Scenario> all, named.empty()
-                                               ? load_nightly_scenarios(cluster, found, false)
-                                               : load_scenarios(cluster, found.files));
-  std::vector<std::string> wanted = named;
-  for (std::string& file : wanted) {
-    if (std::error_code ec; !std::filesystem::is_regular_file(file, ec)) continue;
-    ERNSTFALL_TRY(const Scenario written, read_scenario(file));
-    ERNSTFALL_TRY(Scenario fitted, scenario_for(written, cluster));
-    std::erase_if(all, [&written](const Scenario& one) { return one.name == written.name; });
-    all.push_back(std::move(fitted));
-    file = written.name;
+  // The owner's scenario of that name must not bring in further faults.
+  const bool wants_nights = !file_named(kNightlyTag, found) && std::erase(named, kNightlyTag) > 0;
+  for (const std::string& word : named) {
+    ERNSTFALL_TRY(Scenario fault, fault_named(word, found, cluster));
+    if (!contains(faults.scenarios, &Scenario::name, fault.name))
+      faults.scenarios.push_back(std::move(fault));
   }
-  const auto none = [&cluster, &folder, fitting = all] {
-    return tl::unexpected(
-        none_fits(cluster, fitting, folder,
-                  "belongs to a nightly run and is run once (--scenario names one)"));
-  };
-  if (all.empty()) return none();
-  std::vector<std::string> names = pluck(all, &Scenario::name);
-  for (const std::string& name : wanted) {
-    if (contains(names, name)) continue;
-    note_hidden_scenarios(found);
-    const auto nearest = nearest_name(name, names);
-    return fail(Errc::usage, "--scenario {}: none of that name fits cluster {}{}", name,
-                cluster.name, nearest ? "; did you mean " + *nearest + "?" : "");
+  if (!wants_nights) return faults;
+  ERNSTFALL_TRY(std::vector<Scenario> of_nights, faults_of_nights(found, cluster, folder));
+  for (Scenario& fault : of_nights) {
+    if (contains(faults.scenarios, &Scenario::name, fault.name)) continue;
+    faults.of_nights.push_back(fault.name);
+    faults.scenarios.push_back(std::move(fault));
   }
-  const NightChoice nightly = night_choice(cluster);
-  std::erase_if(all, [&](const Scenario& one) {
-    return !is_for_gate(one, wanted, nightly) ||
-           (wanted.empty() && allowed_tests::lacks_a_switch(one, cluster));
-  });
-  if (all.empty() && !contains(wanted, kNightRehearsal)) return none();
-  return all;
+  return faults;
 }
 
 Result<std::optional<Scenario>> allowed_rehearsal(const Cluster& cluster,
@@ -70,9 +99,7 @@ Result<std::optional<Scenario>> allowed_rehearsal(const Cluster& cluster,
   if (!cluster.nights.value_or(NightsConfig()).rehearse && !contains(named, kNightRehearsal))
     return std::nullopt;
   ERNSTFALL_TRY(const Scenario written, read_scenario(kNightRehearsal, cluster_file));
-  const auto fitted = scenario_for(written, cluster);
-  if (!fitted || !is_rehearsal(*fitted)) return std::nullopt;
-  return *fitted;
+  return fitted_rehearsal(written, cluster);
 }
 
 }  // namespace ernstfall

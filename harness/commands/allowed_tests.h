@@ -5,11 +5,18 @@
 
 namespace ernstfall {
 
-// The faults that are `named`, by name or file, or else those that `nights.faults` allows. `folder`
-// is that of --scenarios. Errc::usage: a name is unknown, or faults are allowed and none fits.
-Result<std::vector<Scenario>> allowed_faults(const Cluster& cluster, const std::string& folder,
-                                             const Argv& named);
-// None: the cluster has no standby, or its owner wants no rehearsal and has not named it.
+struct NamedFaults {
+  std::vector<Scenario> scenarios = {};
+  // Those that only the word `nightly` has named. One that cannot run now is left out with a note.
+  Argv of_nights = {};
+};
+// The faults that --scenario has `named`: by name, by file, or as `nightly` for those that
+// `nights.scenarios` chooses. `folder` is that of --scenarios. Errc::usage: a name is unknown, or
+// its scenario cannot run here.
+Result<NamedFaults> named_faults(const Cluster& cluster, const std::string& folder, Argv named);
+
+// None: the shipped one does not fit the cluster, or its owner wants no rehearsal and has not named
+// it. Errors as of fitted_rehearsal().
 Result<std::optional<Scenario>> allowed_rehearsal(const Cluster& cluster,
                                                   const std::filesystem::path& cluster_file,
                                                   const Argv& named);

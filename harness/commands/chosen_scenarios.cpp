@@ -6,7 +6,9 @@
 #include <algorithm>
 
 #include "harness/analysis/night/plan.h"
+#include "harness/foundation/core/installed.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/input/cluster/runbook.h"
 #include "harness/input/config/yaml_decoder.h"
 
 namespace ernstfall {
@@ -35,6 +37,32 @@ Argv names_of_faults(const std::vector<Scenario>& scenarios, bool in_turn) {
   return names;
 }
 
+bool is_shipped(const fs::path& file) {
+  std::error_code ec;
+  return fs::equivalent(file, data_folder() / "scenarios" / file.filename(), ec);
+}
+
+Argv targets_of(const Scenario& scenario) {
+  std::vector<FaultStep> faults = scenario.faults;
+  if (scenario.soak)
+    for (const SoakPick& pick : scenario.soak->picks) faults.push_back(pick.as_step());
+  Argv targets = with_more(pluck(faults, &FaultStep::on), pluck(scenario.probes, &ProbeSpec::on));
+  for (const FaultStep& step : faults)
+    if (step.params.contains("from")) targets.push_back(step.params.at("from").text);
+  if (const auto& attended = scenario.attended)
+    for (const auto* steps : {&attended->steps, &attended->then, &attended->restore})
+      for (const OperatorStep& step : *steps) targets.push_back(step.on);
+  return targets;
+}
+
+bool names_unknown_node(const Scenario& scenario, const Cluster& cluster) {
+  return std::ranges::any_of(targets_of(scenario), [&cluster](const std::string& target) {
+    const bool is_for_any_cluster = target.empty() || contains(target, '{') ||
+                                    target == kServiceNode || target == "drbd-primary";
+    return !is_for_any_cluster && !resolve_targets(target, cluster);
+  });
+}
+
 }  // namespace
 
 Status check_chosen_words(const Cluster& cluster, const fs::path& given) {
@@ -61,6 +89,41 @@ void note_hidden_scenarios(const ScenarioFiles& found) {
       "!  only the scenarios in {} count; if `nights.scenarios` in the cluster file includes "
       "any, the shipped ones do too\n",
       found.folder.string());
+}
+
+Status check_own_scenarios(const Cluster& cluster, const std::vector<fs::path>& files,
+                           const std::function<bool(const Scenario&)>& is_used) {
+  std::vector<Misfit> misfits;
+  ERNSTFALL_CHECK(load_scenarios(cluster, where(files, std::not_fn(is_shipped)), &misfits));
+  for (const Misfit& misfit : misfits) {
+    if (!is_used(misfit.scenario)) continue;
+    if (names_unknown_node(misfit.scenario, cluster))
+      return fail(Errc::usage, "{}", to_string(misfit.why));
+    fmt::print(stderr, "!  without {}: {}\n", misfit.scenario.source.string(), reasons_of(misfit));
+  }
+  return {};
+}
+
+Cluster equipped_like_twin(Cluster cluster) {
+  cluster.runbook = usual_runbook();
+  for (Node& node : cluster.nodes) node.power.kind = PowerConfig::Kind::lab;
+  return cluster;
+}
+
+Status check_only_rehearses(const Scenario& written) {
+  if (is_rehearsal(written)) return {};
+  const auto other = std::ranges::find_if_not(written.faults, rehearses);
+  return fail_at(Errc::usage,
+                 other == written.faults.end() ? written.source.string() : other->place,
+                 "a rehearsal cuts nobody off: expected only the fault drbd.rehearse");
+}
+
+Result<std::optional<Scenario>> fitted_rehearsal(const Scenario& written, const Cluster& cluster) {
+  ERNSTFALL_CHECK(check_only_rehearses(written));
+  Result<Scenario> fitted = scenario_for(written, cluster);
+  if (fitted) return std::move(*fitted);
+  if (is_shipped(written.source)) return std::nullopt;
+  return fail(Errc::usage, "{}", to_string(fitted.error()));
 }
 
 Result<std::vector<Scenario>> load_nightly_scenarios(const Cluster& cluster,

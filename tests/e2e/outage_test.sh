@@ -97,12 +97,10 @@ second_night() {
   check "its page has the proof" grep 'Zuletzt bewiesen' "$runs/emergency-$lab.txt"
 }
 turned_gate() {
-  # A gate considers only the faults that the cluster file allows.
-  sed 's/faults: never/faults: weekly/' "$cluster" >"$work/with-faults.yaml"
-  local cluster=$work/with-faults.yaml
   plant prod 'systemctl reset-failed'
   check "gate stops a plain reboot of mirror, where the service starts by hand" \
-    answers 1 'STOP.*host.manual-start: [^:]* mirror: apache2' gate --dry-run || return
+    answers 1 'STOP.*host.manual-start: [^:]* mirror: apache2' \
+    gate --scenario nightly --dry-run || return
   check "it names the faults that have turned" grep -E '^!  without [^:]*kill-prod' "$said"
   check "and plans the others" grep -E '^  partition-load +before' "$said"
   check "but none of those" test "$(grep -cE '^  kill-prod +before' "$said")" = 0

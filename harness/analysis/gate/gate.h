@@ -11,14 +11,9 @@
 #include "harness/analysis/check/lint.h"
 #include "harness/analysis/compare/comparison.h"
 #include "harness/analysis/gate/changes.h"
-#include "harness/analysis/night/choice.h"
 #include "harness/analysis/table/select.h"
 
 namespace ernstfall {
-
-// The faults that are named, or else those of a nightly run, but never a suite.
-bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named,
-                 const NightChoice& nightly = {});
 
 // Run folders that count, the newest last, at most kMaxGateRuns of each.
 struct GateScenario {

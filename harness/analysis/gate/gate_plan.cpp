@@ -72,12 +72,6 @@ void take_side(const GateRuns& runs, Argv& folders, std::size_t& violated) {
 
 }  // namespace
 
-bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named,
-                 const NightChoice& nightly) {
-  if (scenario.is_suite() || is_rehearsal(scenario)) return false;
-  return named.empty() ? nightly.takes(scenario) : contains(named, scenario.name);
-}
-
 bool GateScenario::has_base(std::size_t repeats) const {
   return !before.empty() && before.size() >= std::min(repeats, fewest_runs());
 }

@@ -115,20 +115,18 @@ void print_suite(const AssessPlan& plan, const Planned& open, const Planned& to_
     fmt::print("the cluster file has no service.units: scenarios that stop it are left out\n");
 }
 
-Status print_survey(const AssessSuite& suite, const Cluster& cluster,
-                    const std::vector<RunSummary>& past) {
-  ERNSTFALL_TRY(const auto rehearsal, allowed_rehearsal(cluster, suite.cluster.file, suite.wanted));
-  if (rehearsal)
-    fmt::print("{:<34} {:<22} {}\n", rehearsal->name,
-               estimate_impact(*rehearsal, cluster, past).estimate.brief_time(),
-               "a takeover and a power cut on a copy; nobody is cut off");
-  return {};
+void print_survey(const Scenario& rehearsal, const Cluster& cluster,
+                  const std::vector<RunSummary>& past) {
+  fmt::print("{:<34} {:<22} {}\n", rehearsal.name,
+             estimate_impact(rehearsal, cluster, past).estimate.brief_time(),
+             "a takeover and a power cut on a copy; nobody is cut off");
 }
 
 // The scenarios that an assessment chooses among, and the names of those that it may run.
 struct AssessChoice {
   std::vector<Scenario> scenarios;
   Argv allowed = {};
+  Argv of_nights = {};  // see NamedFaults
 };
 
 Result<AssessChoice> assess_choice(const AssessSuite& suite, const Cluster& cluster) {
@@ -136,15 +134,18 @@ Result<AssessChoice> assess_choice(const AssessSuite& suite, const Cluster& clus
   ERNSTFALL_TRY(std::vector<Scenario> scenarios, load_scenarios(cluster, found.files));
   AssessChoice choice{std::move(scenarios)};
   Argv named = suite.wanted;
-  if (std::erase(named, kAllFaults) > 0) choice.allowed = pluck(choice.scenarios, &Scenario::name);
-  if (!suite.wanted.empty() ||
-      cluster.nights.value_or(NightsConfig()).faults == NightsConfig::Faults::never)
-    note_hidden_scenarios(found);
-  if (named.empty() && !suite.wanted.empty()) return choice;
-  ERNSTFALL_TRY(std::vector<Scenario> faults, allowed_faults(cluster, suite.scenarios, named));
-  for (Scenario& fault : faults) {
+  const bool wants_all = std::erase(named, kAllFaults) > 0;
+  if (wants_all) choice.allowed = pluck(choice.scenarios, &Scenario::name);
+  if (!contains(named, kNightlyTag)) note_hidden_scenarios(found);
+  // Their earlier runs count also where no fault is injected now.
+  ERNSTFALL_CHECK(check_own_scenarios(cluster, found.files, [wants_all](const Scenario& own) {
+    return !is_rehearsal(own) && !own.is_suite() && (wants_all || contains(own.tags, kAssessTag));
+  }));
+  ERNSTFALL_TRY(NamedFaults faults, named_faults(cluster, suite.scenarios, named));
+  if (!wants_all) choice.of_nights = faults.of_nights;
+  for (Scenario& fault : faults.scenarios) {
     choice.allowed.push_back(fault.name);
-    if (named.empty()) continue;
+    if (contains(faults.of_nights, fault.name)) continue;
     // A named one is planned even where another would have been chosen for its fault.
     fault.tags.emplace_back(kAssessTag);
     ERNSTFALL_TRY(const AssessPlan alone, plan_assessment({fault}, cluster));
@@ -157,10 +158,16 @@ Result<AssessChoice> assess_choice(const AssessSuite& suite, const Cluster& clus
   return choice;
 }
 
-// As at night, faults that nobody has named wait until the standby could take over.
-bool holds_faults_back(const Survey& survey, const AssessSuite& suite) {
+// As at night, the faults of nightly runs wait until the standby could take over.
+void hold_faults_back(const Survey& survey, const Argv& of_nights, Planned& to_run) {
   const Row& run = survey.rehearsal;
-  return suite.wanted.empty() && run && run->rehearsal && run->rehearsal->could_take_over == false;
+  if (!run || !run->rehearsal || run->rehearsal->could_take_over != false) return;
+  const auto waits = [&of_nights](const PlannedScenario* planned) {
+    return contains(of_nights, planned->scenario->name);
+  };
+  if (std::erase_if(to_run, waits) > 0)
+    fmt::print(stderr,
+               "!  no nightly fault is injected, because the standby could not take over\n");
 }
 
 // False: a run left the cluster dirty. Errors: also if there is nothing to assess, because all were
@@ -190,6 +197,7 @@ Result<bool> run_planned(const RunRequest& request, const Cluster& cluster, cons
 
 Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(suite.cluster), suite));
+  ERNSTFALL_TRY(const auto rehearsal, allowed_rehearsal(cluster, suite.cluster.file, suite.wanted));
   ERNSTFALL_TRY(const AssessChoice choice, assess_choice(suite, cluster));
   const auto none = [&] {
     return tl::unexpected(none_fits(cluster, choice.scenarios, suite.scenarios,
@@ -216,7 +224,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
                  cluster.year.value_or(YearConfig()),
                  {}};
   if (suite.dry_run) {
-    ERNSTFALL_CHECK(print_survey(suite, cluster, table.runs));
+    if (rehearsal) print_survey(*rehearsal, cluster, table.runs);
     print_suite(plan, open, to_run, cluster, table.runs);
     return made;
   }
@@ -231,10 +239,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
     made.code = ExitCode::dirty;
     return made;
   }
-  if (!to_run.empty() && holds_faults_back(*made.survey, suite)) {
-    fmt::print(stderr, "!  no fault is injected, because the standby could not take over\n");
-    to_run.clear();
-  }
+  hold_faults_back(*made.survey, choice.of_nights, to_run);
   if (const auto nodes = NodeSet::open(cluster, *suite.world))
     made.journals = ask_journals(**nodes, table.runs, stop);
   RunRequest request = suite;

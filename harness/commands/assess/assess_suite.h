@@ -20,7 +20,7 @@ inline constexpr const char* kAllFaults = "all";
 // A scenario that already has a run that counts (select.h), in `runs` or `folder`, is not run again.
 struct AssessSuite : RunRequest {
   std::string folder;               // for the runs of faults, and the report
-  std::vector<std::string> wanted;  // faults; empty: those that the cluster file allows at night
+  std::vector<std::string> wanted;  // faults, as named_faults() takes them, or kAllFaults
 };
 
 struct SuiteRuns {

@@ -17,6 +17,7 @@ void add_rehearse(const Commands& commands) {
                       "0 the standby could take over, 1 it could not or users noticed, 2 unknown",
                       Dirt::possible});
   options->files = {"rehearsal"};
+  options->only_rehearses = true;
   add_run_options(*command, *options, "read the nodes and print the plan, but change nothing");
   command->add_flag(
       "--compare-all", options->rehearsal.compare_all,

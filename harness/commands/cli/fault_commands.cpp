@@ -48,8 +48,8 @@ void add_assess(const Commands& commands) {
   add_run_options(*command, *options, "list the missing runs and what they would cost");
   add_scenarios_option(*command, options->scenarios);
   command->add_option("--scenario", options->wanted,
-                      "faults to inject, by name or file, or `all` that a class needs (default: "
-                      "those that `nights.faults` allows)");
+                      "faults to inject, by name or file; `nightly`: those of nightly runs; `all`: "
+                      "those that a class needs (default: none)");
 }
 
 void add_night(const Commands& commands) {
@@ -84,7 +84,7 @@ void add_gate(const Commands& commands) {
   add_scenarios_option(*command, options->scenarios);
   command->add_option(
       "--scenario", options->wanted,
-      "faults to inject, by name or file (default: those that `nights.faults` allows)");
+      "faults to inject, by name or file; `nightly`: those of nightly runs (default: none)");
   command->add_option("--repeat", options->repeats, "runs per scenario, before and after")
       ->check(CLI::Range(std::size_t{1}, kMaxGateRuns))
       ->capture_default_str();

@@ -14,19 +14,20 @@ namespace {
 namespace fs = std::filesystem;
 
 // After a move, the gate goes on with the scenarios that hit the same machines as before.
-Status leave_out_turned(std::vector<Scenario>& scenarios, const Cluster& cluster,
-                        const GateSettings& settings) {
-  Status refusal;
+Status leave_out_turned(GateTests& tests, const Cluster& cluster, const GateSettings& settings) {
+  std::optional<Error> refusal;
   Argv names;
-  std::erase_if(scenarios, [&](const Scenario& scenario) {
+  for (const Scenario& scenario : tests.faults) {
     const Status expected = check_expected_targets(scenario, cluster, settings.consent.primary);
-    if (expected) return false;
-    refusal = expected;
+    if (expected) continue;
+    if (!contains(tests.of_nights, scenario.name)) return expected;
+    refusal = expected.error();
     names.push_back(scenario.name);
-    return true;
-  });
-  if (refusal || scenarios.empty() || !settings.wanted.empty()) return refusal;
-  fmt::print(stderr, "!  without {}: {}\n", join(names, ", "), refusal.error().what);
+  }
+  if (!refusal.has_value()) return {};
+  std::erase_if(tests.faults, [&names](const Scenario& one) { return contains(names, one.name); });
+  if (tests.faults.empty()) return tl::unexpected(*refusal);
+  fmt::print(stderr, "!  without {}: {}\n", join(names, ", "), refusal->what);
   return {};
 }
 
@@ -37,8 +38,10 @@ Result<GateTests> tests_of_gate(const Cluster& cluster, const GateSettings& sett
   }
   ERNSTFALL_TRY(tests.rehearsal,
                 allowed_rehearsal(cluster, settings.cluster.file, settings.wanted));
-  ERNSTFALL_TRY(tests.faults, allowed_faults(cluster, settings.scenarios, settings.wanted));
-  ERNSTFALL_CHECK(leave_out_turned(tests.faults, cluster, settings));
+  ERNSTFALL_TRY(NamedFaults named, named_faults(cluster, settings.scenarios, settings.wanted));
+  tests.faults = std::move(named.scenarios);
+  tests.of_nights = std::move(named.of_nights);
+  ERNSTFALL_CHECK(leave_out_turned(tests, cluster, settings));
   return tests;
 }
 

@@ -175,7 +175,7 @@ class Gate {
 
   // A fault from which users cannot be protected ends the gate only if it was asked for by name.
   Status go_on_without(const std::string& name, const Error& why) {
-    if (message_of(why).id != Msg::protect_impossible || !settings_.wanted.empty())
+    if (message_of(why).id != Msg::protect_impossible || !contains(tests_.of_nights, name))
       return tl::unexpected(why);
     fmt::print(stderr, "!  without {}: {}\n", name, to_string(why));
     std::erase_if(tests_.faults, [&name](const Scenario& one) { return one.name == name; });

@@ -8,7 +8,7 @@
 namespace ernstfall {
 
 struct GateSettings : RunRequest {
-  std::vector<std::string> wanted;  // scenarios; empty: those that the cluster file allows at night
+  std::vector<std::string> wanted;  // faults, as named_faults() takes them
   std::size_t repeats = 5;
   CompareSettings compare;
   UpgradeOptions upgrade;
@@ -19,6 +19,7 @@ struct GateTests {
   std::optional<PlannedTrial> trial = {};
   std::optional<Scenario> rehearsal = {};
   std::vector<Scenario> faults = {};
+  Argv of_nights = {};         // see NamedFaults
   bool is_only_trial = false;  // it is then made whatever the check has found
 };
 

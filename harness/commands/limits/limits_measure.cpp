@@ -5,7 +5,7 @@
 #include "harness/analysis/table/impact_estimate.h"
 #include "harness/analysis/twin/plan_topology.h"
 #include "harness/analysis/twin/twin.h"
-#include "harness/commands/launch/scenario_check.h"
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/limits/limits_page.h"
 #include "harness/commands/results/remembered.h"
@@ -40,6 +40,17 @@ Error why_not_offered(const std::string& name, const Argv& missing, const Cluste
   return fail(Errc::usage, "--only {}: no such measurement is missing{}", name,
               yaml::suggestion(name, missing))
       .value();
+}
+
+Cluster as_measured(const Cluster& cluster, const LimitsRequest& request) {
+  return request.measure && uses_twin(request) ? equipped_like_twin(cluster) : cluster;
+}
+
+Status check_own_searches(const LimitsRequest& request) {
+  ERNSTFALL_TRY(const Cluster cluster, read_cluster(request.cluster));
+  ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, request.scenarios));
+  return check_own_scenarios(as_measured(cluster, request), found.files,
+                             [](const Scenario& own) { return own.threshold || own.capacity; });
 }
 
 struct Agenda {
@@ -194,6 +205,7 @@ Result<ExitCode> measure_limits(const Cluster& cluster, const std::vector<Scenar
 }
 
 Result<ExitCode> show_limits(const LimitsRequest& request) {
+  ERNSTFALL_CHECK(check_own_searches(request));
   if (request.measure && uses_twin(request) && !request.dry_run)
     return measure_limits_on_twin(request);
   ERNSTFALL_TRY(Cluster cluster, open_cluster(request.cluster));
@@ -201,11 +213,8 @@ Result<ExitCode> show_limits(const LimitsRequest& request) {
   const std::stop_token stop = stop_on_signals();
   if (!request.measure) return print_limits(cluster, request, stop);
   ERNSTFALL_TRY(cluster, vetted(cluster, request));
-  // A twin has a lab's runbook, and a power switch for every node.
-  if (uses_twin(request)) cluster.runbook = usual_runbook();
-  Cluster subject = cluster;
-  if (uses_twin(request))
-    for (Node& node : subject.nodes) node.power.kind = PowerConfig::Kind::lab;
+  const Cluster subject = as_measured(cluster, request);
+  cluster.runbook = subject.runbook;
   ERNSTFALL_TRY(const std::vector<Scenario> scenarios,
                 load_scenarios_for(subject, request.scenarios));
   if (request.dry_run) return print_agenda(cluster, scenarios, request, stop);

@@ -21,15 +21,19 @@ namespace fs = std::filesystem;
 
 // A folder without a rehearsal gets the shipped one, unless --scenarios has named it.
 Status place_rehearsal(const Cluster& cluster, const NightSettings& settings,
-                       std::vector<Scenario>& scenarios) {
+                       const ScenarioFiles& found, std::vector<Scenario>& scenarios) {
+  std::erase_if(scenarios, is_night_rehearsal);
   const bool is_given = !settings.scenarios.empty();
   // A twin's standby says nothing about the real one.
-  if (!cluster.nights.value_or(NightsConfig()).rehearse || (settings.on_twin && !is_given)) {
-    std::erase_if(scenarios, is_night_rehearsal);
-  } else if (!is_given && !contains(scenarios, &Scenario::name, kNightRehearsal)) {
-    ERNSTFALL_TRY(const Scenario shipped, read_scenario(kNightRehearsal));
-    if (auto fitted = scenario_for(shipped, cluster)) scenarios.push_back(std::move(*fitted));
-  }
+  if (!cluster.nights.value_or(NightsConfig()).rehearse || (settings.on_twin && !is_given))
+    return {};
+  const fs::path* const own = find_by(
+      found.files, [](const fs::path& file) { return file.stem(); }, kNightRehearsal);
+  if (own == nullptr && is_given) return {};
+  ERNSTFALL_TRY(const Scenario written,
+                read_scenario(own != nullptr ? own->string() : kNightRehearsal));
+  ERNSTFALL_TRY(std::optional<Scenario> fitted, fitted_rehearsal(written, cluster));
+  if (fitted) scenarios.push_back(std::move(*fitted));
   return {};
 }
 
@@ -46,7 +50,12 @@ Result<std::vector<Scenario>> night_scenarios(const Cluster& cluster,
                 settings.faults == NightsConfig::Faults::never
                     ? load_scenarios(cluster, found.files)
                     : load_nightly_scenarios(cluster, found, settings.budget.is_set()));
-  ERNSTFALL_CHECK(place_rehearsal(cluster, settings, scenarios));
+  ERNSTFALL_CHECK(place_rehearsal(cluster, settings, found, scenarios));
+  const Cluster named = settings.on_twin ? equipped_like_twin(owner) : cluster;
+  ERNSTFALL_CHECK(check_own_scenarios(named, found.files, [&](const Scenario& own) {
+    return settings.faults != NightsConfig::Faults::never && !is_night_rehearsal(own) &&
+           night_choice(cluster).takes(own, settings.budget.is_set());
+  }));
   return scenarios;
 }
 
@@ -119,7 +128,7 @@ Result<ExitCode> run_and_tell(const Cluster& owner, NightSettings& settings) {
     warn_on(heal_earlier_runs(*cluster, settings, stop));
     NightReport night;
     if (!owner.notify.empty() && !settings.on_twin && !is_under_test(*cluster))
-      look_at_cluster(night, *cluster, *settings.world, stop);
+      (void)look_at_cluster(night, *cluster, *settings.world, stop);
     messenger.tell_failure(scenarios.error(), night);
     return tl::unexpected(scenarios.error());
   }

@@ -1,7 +1,8 @@
 // plan: reads the cluster and the remedies, lists the steps, and has them measured.
 #include "harness/commands/plan/plan.h"
 
-#include "harness/commands/launch/scenario_check.h"
+#include "harness/analysis/assess/plan.h"
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/plan/twin.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
@@ -39,7 +40,20 @@ Status check_remedy(const Remedy& remedy, const PlanRequest& request) {
   return {};
 }
 
+Status check_own_proofs(const PlanRequest& request, const PlanSubject& subject,
+                        const PlanReport& report) {
+  Argv proofs;
+  for (const PlanStep& planned : report.steps)
+    if (planned.is_recommended()) proofs = with_more(proofs, planned.step.remedy.proven_by);
+  return check_own_scenarios(
+      equipped_like_twin(subject.cluster), yaml_files(scenario_folder({}, request.scenarios)),
+      [&](const Scenario& own) {
+        return contains(proofs, own.name) || (report.is_whole && contains(own.tags, kAssessTag));
+      });
+}
+
 Status measure_on_twin(const PlanRequest& request, const PlanSubject& subject, PlanReport& report) {
+  ERNSTFALL_CHECK(check_own_proofs(request, subject, report));
   for (const PlanStep& planned : report.steps)
     for (const std::string& name : planned.step.remedy.proven_by)
       if (const fs::path folder = scenario_folder({}, request.scenarios);

@@ -1,7 +1,7 @@
 // run_scenarios: checks all files before the first run, and ends after a dirty one.
 #include "harness/commands/run/run_scenarios.h"
 
-#include "harness/commands/launch/scenario_check.h"
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/run/awake.h"
 #include "harness/commands/run/run_and_print.h"
@@ -57,6 +57,7 @@ Result<ExitCode> run_scenarios(const ScenariosRequest& options) {
   std::vector<Scenario> scenarios;
   for (const std::string& file : options.files) {
     ERNSTFALL_TRY(Scenario scenario, read_scenario(file, options.cluster.file));
+    if (options.only_rehearses) ERNSTFALL_CHECK(check_only_rehearses(scenario));
     ERNSTFALL_CHECK(take_repeat(options, scenario));
     scenarios.push_back(std::move(scenario));
   }

@@ -8,7 +8,8 @@ namespace ernstfall {
 struct ScenariosRequest : RunRequest {
   std::vector<std::string> files;  // or names of scenarios
   std::string repeat;
-  std::string resume;  // a suite folder
+  std::string resume;           // a suite folder
+  bool only_rehearses = false;  // the command has promised to cut nobody off
 };
 
 Result<ExitCode> run_scenarios(const ScenariosRequest& options);

@@ -1,7 +1,7 @@
 // upgrade_trial: takes the cluster's own rehearsal, so that its key file, port and room hold here too.
 #include "harness/commands/run/upgrade_trial.h"
 
-#include "harness/commands/launch/scenario_check.h"
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/execution/rehearsal/trial/manifest.h"
 #include "harness/foundation/core/lists.h"
@@ -67,9 +67,8 @@ Status set_trial_limit(FaultStep& step, const char* name, const char* option,
 Result<Scenario> trial_scenario(const Cluster& cluster, const UpgradeOptions& upgrade,
                                 const RunRequest& request) {
   ERNSTFALL_TRY(const Scenario written, read_scenario("rehearsal", request.cluster.file));
+  ERNSTFALL_CHECK(check_only_rehearses(written));
   ERNSTFALL_TRY(Scenario scenario, scenario_for(written, cluster));
-  if (!is_rehearsal(scenario))
-    return fail_at(Errc::usage, written.source.string(), "expected only the fault drbd.rehearse");
   scenario.name = kUpgradeTrialTag;
   scenario.tags = {kUpgradeTrialTag};
   scenario.title = "upgrade trial";

@@ -73,20 +73,6 @@ Argv caveats(const GateReport& gate) {
   return pluck(gate.caveats, &Text::english);
 }
 
-TEST(Gate, RunsTheNamedScenariosOrElseTheNightlyOnes) {
-  Scenario nightly = gated("kill");
-  nightly.tags = {"nightly"};
-  EXPECT_TRUE(is_for_gate(nightly, {}));
-  EXPECT_FALSE(is_for_gate(gated("fill"), {}));
-  EXPECT_TRUE(is_for_gate(gated("fill"), {"fill"}));
-  EXPECT_FALSE(is_for_gate(nightly, {"fill"}));
-  EXPECT_FALSE(is_for_gate(nightly, {}, {.included = {}, .excluded = {"kill"}}));
-  EXPECT_TRUE(is_for_gate(nightly, {"kill"}, {.included = {}, .excluded = {"kill"}}));
-  EXPECT_TRUE(is_for_gate(gated("fill"), {}, {.included = {"fill"}, .excluded = {}}));
-  nightly.repeat.at_most = 3;
-  EXPECT_FALSE(is_for_gate(nightly, {"kill"}));
-}
-
 TEST(Gate, TellsBeforeAndAfterByTheVersions) {
   std::vector<RunSummary> past{run("1", "kill", "8.4.10"), run("2", "kill", kOld),
                                run("3", "fill", kOld), run("4", "kill", kOld),

@@ -29,7 +29,7 @@ nodes:
     power: {kind: command, on: [echo], off: [echo], status: [echo, "on"]}
   mirror: {address: 192.0.2.12, roles: [drbd-secondary], ssh: {transport: local}}
 drbd: {resource: r0, nodes: [prod, mirror]}
-service: {url: "http://127.0.0.1:9/"}
+service: {url: "http://127.0.0.1:9/", units: [cloud.service]}
 )" + (nights.empty() ? "" : "nights: {" + nights + "}\n"));
     command.insert(command.end(), {"--dry-run", "--cluster", cluster.string()});
     return run(command);
@@ -77,16 +77,101 @@ TEST_F(NightsKey, AGateCrashesANodeWithoutASwitchOnlyByName) {
   const auto plan = [this](const Argv& command) {
     return dry_run("faults: weekly, scenarios: [kill-prod, cut-mirror]", command).out;
   };
-  EXPECT_THAT(plan({"gate"}), AllOf(HasSubstr("kill-prod"), Not(HasSubstr("cut-mirror"))));
+  EXPECT_THAT(plan({"gate", "--scenario", "nightly"}),
+              AllOf(HasSubstr("kill-prod"), Not(HasSubstr("cut-mirror"))));
   EXPECT_THAT(plan({"gate", "--scenario", "cut-mirror"}), HasSubstr("cut-mirror"));
 }
 
-TEST_F(NightsKey, AGateInjectsOnlyFaultsThatAreAllowedOrNamed) {
-  for (const char* nights : {"", "faults: never", "scenarios: [kill-prod]"})
+TEST_F(NightsKey, AGateInjectsOnlyFaultsThatAreNamed) {
+  for (const char* nights : {"", "faults: never", "faults: monthly", "faults: nightly",
+                             "faults: weekly, scenarios: [kill-prod]"})
     EXPECT_THAT(dry_run(nights, {"gate"}).out,
                 AllOf(HasSubstr("1 run, without a fault"), Not(HasSubstr("kill-prod"))));
   EXPECT_THAT(dry_run("", {"gate", "--scenario", "kill-prod"}).out,
               AllOf(HasSubstr("6 runs, with 5 of kill-prod"), HasSubstr("users")));
+}
+
+TEST_F(NightsKey, TheWordNightlyNamesWhatTheNightsChoose) {
+  const auto planned = [this](const std::string& nights, const Argv& more = {}) {
+    Argv names;
+    const ProcessResult plan = dry_run(nights, with_more({"gate", "--scenario", "nightly"}, more));
+    for (const std::string& line : split(plan.out, '\n'))
+      if (const Argv words = words_of(line); words.size() > 1 && words[1] == "before")
+        names.push_back(words[0]);
+    return names;
+  };
+  EXPECT_THAT(planned(""), AllOf(Contains("kill-prod"), Contains("isolate-mirror"),
+                                 Not(Contains("freeze-prod"))));
+  EXPECT_THAT(planned("scenarios: [-power]"),
+              AllOf(Not(Contains("kill-prod")), Contains("isolate-mirror")));
+  EXPECT_THAT(planned("scenarios: [isolate-mirror]", {"--scenario", "kill-prod"}),
+              ElementsAre("kill-prod", "isolate-mirror"));
+  copy("freeze-prod", "nightly");
+  EXPECT_THAT(planned("scenarios: [network]"), ElementsAre("nightly"))
+      << "a scenario of that name brings no others along";
+}
+
+TEST_F(NightsKey, ANamedScenarioThatAGateCannotRunIsAnError) {
+  const auto gate = [this](const std::string& name) {
+    return refusal("", {"gate", "--scenario", "kill-prod", "--scenario", name});
+  };
+  EXPECT_THAT(gate("kill-prd"), HasSubstr("did you mean kill-prod?"));
+  EXPECT_THAT(gate("kill-pod"), HasSubstr("kill-pod.yaml:"));
+  write("twice.yaml", read_file("scenarios/kill-prod.yaml").value() + "repeat: 2\n");
+  EXPECT_THAT(gate((elsewhere_.path() / "twice.yaml").string()), HasSubstr("ernstfall run"));
+}
+
+TEST_F(NightsKey, AMistakeInTheOwnersRehearsalEndsEveryCommandThatUsesIt) {
+  const std::string shipped = read_file("scenarios/rehearsal.yaml").value();
+  for (const auto& [from, to, said] : std::vector<std::array<const char*, 3>>{
+           {"{each-standby}", "miror", "did you mean \"mirror\""},
+           {"{each-standby}", "{monitoring}", "has no"},
+           {"drbd.rehearse", "node.freeze", "expected only the fault drbd.rehearse"}}) {
+    write("home/scenarios/rehearsal.yaml", replace_all(shipped, from, to));
+    for (const Argv& command :
+         {Argv{"gate"}, Argv{"assess"}, Argv{"assess", "--scenario", "all"}, Argv{"night"},
+          Argv{"rehearse"}, Argv{"try-upgrade", "--command", "true"}})
+      EXPECT_THAT(refusal("", command), AllOf(HasSubstr("rehearsal.yaml:16:"), HasSubstr(said)))
+          << command.front();
+  }
+  write("home/scenarios/rehearsal.yaml", replace_all(shipped, "{each-standby}", "miror"));
+  EXPECT_THAT(due("rehearse: false, faults: nightly"), Contains("kill-prod")) << "it is not used";
+  const std::string home = (elsewhere_.path() / "home.yaml").string();
+  dry_run("");
+  const ProcessResult real = run({"assess", "--cluster", home, "--yes"});
+  EXPECT_EQ(real.exit_code, 64) << real.err;
+  EXPECT_THAT(created(), IsEmpty());
+}
+
+TEST_F(NightsKey, AMisspeltNodeInAFaultThatWouldRunIsAnError) {
+  const char* const nights = "faults: nightly, scenarios: [nightly]";
+  for (const auto& [shipped, word] :
+       {std::pair("kill-prod", "{primary}"), {"partition-prod-from-mirror", "{standby}"}}) {
+    const std::string text = read_file(fmt::format("scenarios/{}.yaml", shipped)).value();
+    write("home/scenarios/own.yaml", replace_all(text, word, "prdo"));
+    for (const Argv& command : {Argv{"night"}, Argv{"gate", "--scenario", "nightly"},
+                                Argv{"gate", "--scenario", "own"}, Argv{"assess"}})
+      EXPECT_THAT(refusal(nights, command), AllOf(HasSubstr("own.yaml:"), HasSubstr("prdo")))
+          << join(command, " ");
+  }
+  EXPECT_THAT(due("faults: nightly, scenarios: [nightly, -own]"), Contains("kill-prod"));
+  EXPECT_THAT(due("faults: never"), IsEmpty());
+}
+
+TEST_F(NightsKey, AMisspeltNodeInASearchIsAnErrorOfLimits) {
+  write("home/scenarios/own.yaml",
+        "title: t\nfaults: [{fault: net.delay, on: miror, hold: 1s}]\n"
+        "probes: [{probe: http.get}]\n"
+        "threshold: {vary: delay, from: 10ms, to: 1s, resolution: 50ms}\n");
+  EXPECT_THAT(refusal("", {"limits", "--measure"}),
+              AllOf(HasSubstr("own.yaml:2:"), HasSubstr("miror")));
+}
+
+TEST_F(NightsKey, AnOwnFaultForAnotherKindOfClusterIsLeftOutWithItsReason) {
+  copy("kill-pod", "own");
+  const ProcessResult plan = dry_run("faults: nightly, scenarios: [own, kill-prod]");
+  EXPECT_EQ(plan.exit_code, 0) << plan.err;
+  EXPECT_THAT(plan.err, AllOf(HasSubstr("without "), HasSubstr("own.yaml: "), HasSubstr("pods")));
 }
 
 TEST_F(NightsKey, HoldsForAFolderOnTheCommandLine) {
@@ -131,8 +216,8 @@ TEST_F(NightsKey, ACopyOfTheRehearsalChangesNoFault) {
 TEST_F(NightsKey, ACopyOfAFaultNeedsAChoice) {
   const Argv before = due("faults: nightly");
   copy("kill-prod", "kill-prod");
-  for (const char* command : {"night", "gate"})
-    EXPECT_THAT(refusal("faults: nightly", {command}),
+  for (const Argv& command : {Argv{"night"}, Argv{"gate", "--scenario", "nightly"}})
+    EXPECT_THAT(refusal("faults: nightly", command),
                 AllOf(HasSubstr("isolate-mirror"), HasSubstr("scenarios: [nightly]"),
                       HasSubstr("scenarios: [kill-prod]")));
   EXPECT_THAT(due("faults: never"), IsEmpty()) << "the rehearsal goes on";
@@ -154,7 +239,7 @@ TEST_F(NightsKey, AFolderOfOwnFaultsStandsAloneAndSaysSo) {
                 HasSubstr("only the scenarios in " + folder));
 }
 
-TEST_F(NightsKey, AssessInjectsOnlyWhatIsNamedOrAllowed) {
+TEST_F(NightsKey, AssessInjectsOnlyWhatIsNamed) {
   const auto injected = [this](const std::string& nights, const Argv& named = {}) {
     Argv command{"assess"};
     for (const std::string& name : named) command.insert(command.end(), {"--scenario", name});
@@ -167,13 +252,15 @@ TEST_F(NightsKey, AssessInjectsOnlyWhatIsNamedOrAllowed) {
         names.push_back(words[0]);
     return names;
   };
-  EXPECT_THAT(injected(""), ElementsAre("rehearsal"));
+  for (const char* nights : {"", "faults: monthly", "faults: nightly, scenarios: [kill-prod]"})
+    EXPECT_THAT(injected(nights), ElementsAre("rehearsal")) << nights;
   EXPECT_THAT(injected("rehearse: false"), IsEmpty());
   EXPECT_THAT(injected("faults: nightly", {"rehearsal"}), ElementsAre("rehearsal"));
   EXPECT_THAT(injected("", {"freeze-prod"}), ElementsAre("rehearsal", "freeze-prod"));
-  EXPECT_THAT(injected("faults: weekly"),
+  EXPECT_THAT(injected("", {"nightly"}),
               AllOf(Contains("kill-prod"), Not(Contains("freeze-prod"))));
-  EXPECT_THAT(injected("faults: weekly, scenarios: [-power]"), Not(Contains("kill-prod")));
+  EXPECT_THAT(injected("scenarios: [-power]", {"nightly"}),
+              AllOf(Contains("isolate-mirror"), Not(Contains("kill-prod"))));
   EXPECT_THAT(injected("", {"all"}), AllOf(Contains("kill-prod"), Contains("freeze-prod")));
   EXPECT_THAT(dry_run("", {"assess"}).out,
               AllOf(HasSubstr("no fault is injected"), HasSubstr("--scenario all would run"),

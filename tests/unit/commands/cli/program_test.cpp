@@ -155,7 +155,8 @@ TEST_F(Program, NothingToRunIsAnErrorThatSaysWhy) {
         "probes: [{probe: node.reach, on: prod}]\n");
   const std::string own = (elsewhere_.path() / "own").string();
   for (const char* command : {"assess", "night", "gate"}) {
-    const Argv asked{command, "--scenarios", own, "--dry-run", "--cluster"};
+    Argv asked{command, "--scenarios", own, "--dry-run", "--cluster"};
+    if (asked.front() != "night") asked.insert(asked.begin() + 1, {"--scenario", "nightly"});
     const auto with = [&asked](const std::string& file) {
       Argv argv = asked;
       argv.push_back(file);
