@@ -108,6 +108,7 @@ void situation_fields(JsonFields& fields, const Situation& now) {
   fields.or_null("users_why", now.users.why);
   fields("users_served",
          now.users.state == Users::unknown ? std::nullopt : std::optional(now.users.are_served()));
+  fields.or_null("locked_by", now.lock.value_or(RunLock()).owner);
   fields.or_null("primary", now.primary);
   fields.or_null("primary_since", now.primary_since_utc);
   fields.or_null("moved_from", now.moved_from);

@@ -130,6 +130,7 @@ Conclusions rules_in(const LintReport& report, LintState state, Tone tone, Msg w
 }
 
 bool is_urgent(const Situation& situation) {
+  if (situation.waits_for_run) return true;
   return situation.is_outage() && situation.advice.users != outage::Served::yes &&
          !situation.procedures.empty();
 }

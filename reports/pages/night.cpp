@@ -30,7 +30,8 @@ Items how_to_accept(const NightReport& night) {
 }
 
 Section news_section(const NightReport& night, const View& view) {
-  const std::vector<Text> news = night_news_texts(night, view.brief());
+  const std::vector<Text> news =
+      night_news_texts(night, view.brief() ? NewsFor::console : NewsFor::page);
   Section section{Msg::ni_new, {Items{{}, {news.begin(), news.end()}}}};
   if (news.empty() && !night.runs.empty())
     section.parts.emplace_back(Paragraph{Msg::ni_nothing_new});

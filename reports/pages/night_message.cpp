@@ -21,6 +21,7 @@ struct Concern {
   Text label;
   Text to_do;
   bool is_new = true;
+  bool follows_from_harm = false;  // it goes without saying while users are harmed
 };
 
 std::string check_command(const NightReport& night) {
@@ -74,13 +75,20 @@ std::vector<Concern> concerns_of(const NightReport& night) {
   if (night.outcome == NightOutcome::dirty) all.push_back({Msg::notice_dirty, run_check(night)});
   if (night.ended_by == NotRun::killed)
     all.push_back({Msg::notice_killed, run_check(night)});
+  else if (night.has_filled_disk)
+    all.push_back({Msg::notice_disk_full, Msg::notice_do_make_room});
   else if (has_tested_nothing(night))
-    all.push_back({Msg::notice_untested, cure_of_early_end(night)});
+    all.push_back({.label = Msg::notice_untested,
+                   .to_do = cure_of_early_end(night),
+                   .follows_from_harm = true});
   if (standby_failed(night)) all.push_back({Msg::notice_no_standby, Msg::notice_do_read});
   add_runs(night, all);
   add_findings(night, true, all);
   if (!night.move.empty()) all.push_back({{Msg::notice_moved, {night.primary}}, run_check(night)});
-  if (night.ended_by) all.push_back({Msg::notice_ended_early, cure_of_early_end(night)});
+  if (night.ended_by)
+    all.push_back({.label = Msg::notice_ended_early,
+                   .to_do = cure_of_early_end(night),
+                   .follows_from_harm = true});
   if (!night.shortages.empty()) all.push_back({Msg::lim_night_title, Msg::notice_do_read});
   add_findings(night, false, all);
   for (const NightRun& one : night.runs)
@@ -96,6 +104,7 @@ Text to_do(const NightReport& night) {
   if (night.are_users_harmed() && !night.first_aid.empty())
     return {Msg::notice_do_first_aid, {inner(night.first_aid), check_command(night)}};
   if (night.are_users_harmed()) return run_check(night);
+  if (night.has_filled_disk) return Msg::notice_do_make_room;  // there is no report to read
   const std::vector<Concern> all = concerns_of(night);
   return all.empty() ? Text(Msg::notice_do_nothing) : all.front().to_do;
 }
@@ -130,16 +139,13 @@ std::vector<Text> lines_of(const NightReport& night) {
   add(night_ended_text(night));
   // The reason for a skipped test is no news to somebody whose users are cut off.
   const bool is_said = night.are_users_harmed() || (night.users && night.why == night.users->why);
-  if (!is_said || night.outcome == NightOutcome::dirty)
+  if (!is_said || night.outcome == NightOutcome::dirty || night.has_filled_disk)
     for (const Text& line : first_reasons(night)) add(line);
   if (!has_good_rehearsal(night)) add(night_rehearsal_text(night));
-  // A night that died has had a message of its own, or is among the undelivered.
-  for (const Text& news : night_news_texts(night, true))
-    if (news.id != Msg::ni_before_cut) add(news);
+  for (const Text& news : night_news_texts(night, NewsFor::message)) add(news);
   for (const NightRun& one : night.runs)
     if (one.run.verdict != RunVerdict::pass && !one.run.rehearsal) add(run_line(one.run));
-  for (const Text& line : night_check_texts(night, true))
-    if (line.id != Msg::ni_check_unknown) add(line);
+  for (const Text& line : night_error_texts(night, true)) add(line);
   if (!night.ended_by && has_tested_nothing(night))
     for (const NightPassedOver& one : night.passed_over)
       add(labelled(one.scenario, with_note(words_for(one.reason), one.detail)));
@@ -153,16 +159,18 @@ Text night_to_do(const NightReport& night) {
   return night_message::to_do(night);
 }
 
-std::string night_title(const NightReport& night, Language language) {
+Text night_gist(const NightReport& night) {
   const std::vector<night_message::Concern> all = night_message::concerns_of(night);
   Text news = all.empty() ? Text() : all.front().label;
-  if (night.are_users_harmed() &&
-      (news.id == Msg::notice_untested || news.id == Msg::notice_ended_early))
-    news = {};
+  if (night.are_users_harmed() && !all.empty() && all.front().follows_from_harm) news = {};
   if (all.empty() && !night.are_users_harmed())
     news =
         night.users && !night.users->are_served() ? Msg::notice_tests_passed : Msg::notice_all_well;
-  return say(language, labelled(night.cluster, clauses(night_users_text(night), news)));
+  return clauses(night_users_text(night), news);
+}
+
+std::string night_title(const NightReport& night, Language language) {
+  return say(language, labelled(night.cluster, night_gist(night)));
 }
 
 std::string night_text(const NightReport& night, Language language, const std::vector<Text>& more) {
@@ -178,7 +186,7 @@ std::string night_text(const NightReport& night, Language language, const std::v
     text += say(language, {Msg::notice_more_lines, {CountValue{lines.size() - shown}}}) + "\n";
   for (const Text& line : more) text += say(language, line) + "\n";
   text += say(language, night_to_do(night)) + "\n";
-  if (!night.folder.empty())
+  if (!night.folder.empty() && !night.has_filled_disk)
     text += say(language, {Msg::notice_report, {(night.folder / "night.html").string()}}) + "\n";
   return text;
 }

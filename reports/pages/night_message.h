@@ -7,7 +7,9 @@ namespace ernstfall {
 
 Text night_to_do(const NightReport& night);  // the one thing
 // The users' state, and the news that matters most.
-std::string night_title(const NightReport& night, Language language);
+Text night_gist(const NightReport& night);
+std::string night_title(const NightReport& night,
+                        Language language);  // that, after the cluster's name
 // What is new, the lines in `more`, the one thing to do, and where the report is.
 std::string night_text(const NightReport& night, Language language,
                        const std::vector<Text>& more = {});

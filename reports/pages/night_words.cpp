@@ -1,7 +1,6 @@
 // night_words: a night in sentences.
 #include "reports/pages/night_words.h"
 
-#include "harness/analysis/compare/comparison.h"
 #include "harness/analysis/limits/limits.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
@@ -44,11 +43,9 @@ Text broke_text(const RunSummary& run) {
 }
 
 Text doubt_text(const NightDoubt& doubt) {
-  const bool slower = doubt.answer == named(kComparisonVerdicts, Verdict::fail).name;
-  const bool as_before = doubt.answer == named(kComparisonVerdicts, Verdict::pass).name;
-  return {slower      ? Msg::ni_doubt_slower
-          : as_before ? Msg::ni_doubt_as_before
-                      : Msg::ni_doubt_open,
+  return {doubt.answer == Verdict::fail   ? Msg::ni_doubt_slower
+          : doubt.answer == Verdict::pass ? Msg::ni_doubt_as_before
+                                          : Msg::ni_doubt_open,
           {doubt.scenario, CountValue{doubt.runs}}};
 }
 
@@ -75,9 +72,14 @@ void add_finding_texts(const NightReport& night, bool errors, bool brief,
 
 }  // namespace
 
-std::vector<Text> night_check_texts(const NightReport& night, bool brief) {
+std::vector<Text> night_error_texts(const NightReport& night, bool brief) {
   std::vector<Text> texts;
   add_finding_texts(night, true, brief, texts);
+  return texts;
+}
+
+std::vector<Text> night_check_texts(const NightReport& night, bool brief) {
+  std::vector<Text> texts = night_error_texts(night, brief);
   if (!night.unknown_rules.empty())
     texts.push_back({Msg::ni_check_unknown, {elide(join(night.unknown_rules, ", "), 120)}});
   return texts;
@@ -212,7 +214,7 @@ Text night_ended_text(const NightReport& night) {
     case NotRun::left_dirty:
       return began ? Msg::ni_ended_dirty : Msg::ni_owes;
     case NotRun::not_begun:
-      return Msg::ni_ended_failed;
+      return night.has_filled_disk ? Msg::ni_ended_disk_full : Msg::ni_ended_failed;
     case NotRun::over_budget:
     case NotRun::never_fits:
     case NotRun::not_due:
@@ -243,12 +245,14 @@ Text standing_acceptance(const NightRun& run) {
   return run.run.accepted && run.news != NightNews::broke ? broke_text(run.run) : Text();
 }
 
-std::vector<Text> night_news_texts(const NightReport& night, bool brief) {
+std::vector<Text> night_news_texts(const NightReport& night, NewsFor place) {
+  const bool brief = place != NewsFor::page;
   std::vector<Text> news;
   for (const NightRun& run : night.runs)
     if (run.has_new_loss()) news.push_back({Msg::ni_new_loss, {inner(night_loss_text(run.run))}});
   if (!night.move.empty()) news.push_back(night.move);
-  if (night.night_before_cut) news.emplace_back(Msg::ni_before_cut);
+  // A night that died has had a message of its own, or is among the undelivered.
+  if (night.night_before_cut && place != NewsFor::message) news.emplace_back(Msg::ni_before_cut);
   for (const std::string& run : night.finished) news.push_back({Msg::ni_finished_pending, {run}});
   for (const NightRun& run : night.runs) {
     if (!run.last_survived_utc.empty())

@@ -22,8 +22,11 @@ Text night_ended_text(const NightReport& night);
 Text change_text(const SettingChange& change);  // "drbd@prod: 9.2.10 became 9.2.11"
 // "kill-prod: accepted until ..."; empty if nothing was accepted, or it is among the news.
 Text standing_acceptance(const NightRun& run);
-std::vector<Text> night_news_texts(const NightReport& night, bool brief = false);
-// The errors of `check`, and what it could not judge. `brief` cuts long lists.
+enum class NewsFor : std::uint8_t { page, console, message };
+std::vector<Text> night_news_texts(const NightReport& night, NewsFor place);
+// The errors of `check`. `brief` cuts long lists.
+std::vector<Text> night_error_texts(const NightReport& night, bool brief);
+// The same, and what it could not judge.
 std::vector<Text> night_check_texts(const NightReport& night, bool brief);
 // Why a run's result is missing or partial; else empty.
 Text no_answer_text(const RunSummary& run);

@@ -93,7 +93,12 @@ Section procedure_section(const Procedure& procedure, Secrets secrets) {
 
 void add_situation(const Situation& situation, const View& view, Document& page) {
   Section head;
-  if (situation.is_outage()) {
+  if (situation.lock && (situation.is_outage() || !situation.moved_from.empty()))
+    head.parts.emplace_back(Paragraph{
+        {Msg::now_run_holds, {situation.lock->owner, duration_value(situation.lock->left)}}});
+  if (situation.waits_for_run) {
+    page.finding = {Tone::unclear, Msg::now_under_test, users_sentence(situation)};
+  } else if (situation.is_outage()) {
     page.finding = promotion_finding(situation.advice);
     page.finding.meaning = users_sentence(situation);
     head.parts.emplace_back(Paragraph{sentences(situation.advice.reasons)});

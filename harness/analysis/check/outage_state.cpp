@@ -131,6 +131,7 @@ Situation situation_of(const ClusterFacts& facts) {
   now.state = state_of(facts);
   now.advice = outage::advise(now.state);
   now.users = with_drbds_word(facts.users(), now.advice);
+  now.lock = run_lock_in(facts);
   now.primary = facts.primary();
   now.moved_from = facts.cluster.moved_from;
   const DrbdFacts* const primary = find_by(facts.drbd, &DrbdFacts::node, now.primary);

@@ -39,9 +39,10 @@ bool was_known_to_old_release(const NightFinding& one, const LintPlace& place,
 }  // namespace
 }  // namespace night_findings
 
-std::string NightFinding::news() const {
-  return fmt::format("{}{}:{}:{}", kFindingNews, rule, node,
-                     key.empty() ? night_findings::key_of_old_release(what) : key);
+News NightFinding::news() const {
+  return {News::About::finding,
+          fmt::format("{}:{}:{}", rule, node,
+                      key.empty() ? night_findings::key_of_old_release(what) : key)};
 }
 
 void carry_findings(NightReport& night, const NightReport& before) {

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <set>
 
-#include "harness/analysis/compare/comparison.h"
 #include "harness/analysis/verdict/catalog.h"
 #include "harness/foundation/core/lists.h"
 
@@ -152,7 +151,7 @@ bool has_tested_nothing(const NightReport& night) {
 }
 
 bool was_stopped_by_hand(const NightReport& night) {
-  return night.ended_by == NotRun::stopped && night.why.empty();
+  return night.ended_by == NotRun::stopped && !night.was_terminated;
 }
 
 void judge_night(NightReport& night) {
@@ -192,8 +191,7 @@ std::vector<std::string> slower_scenarios(const NightReport& night) {
   for (const NightRun& run : night.runs)
     if (!run.longer_since_utc.empty()) names.insert(run.run.scenario);
   for (const NightDoubt& doubt : night.doubts)
-    if (doubt.answer == named(kComparisonVerdicts, Verdict::fail).name)
-      names.insert(doubt.scenario);
+    if (doubt.answer == Verdict::fail) names.insert(doubt.scenario);
   return {names.begin(), names.end()};
 }
 
@@ -204,33 +202,37 @@ std::vector<std::string> no_longer_survived(const NightReport& night) {
   return names;
 }
 
-// A space would make it news of a scenario.
-std::string NightShortage::news() const {
-  return join(words_of(fmt::format("{}{} {} {}", kShortageNews, node, resource, place)), ":");
+// Earlier nights have stored it without spaces.
+News NightShortage::news() const {
+  return {News::About::shortage,
+          join(words_of(fmt::format("{} {} {}", node, resource, place)), ":")};
 }
 
-std::vector<std::string> bad_news(const NightReport& night) {
-  std::vector<std::string> news;
-  for (const std::string& scenario : slower_scenarios(night)) news.push_back(scenario + " slower");
-  for (const std::string& scenario : no_longer_survived(night))
-    news.push_back(scenario + " not-survived");
+std::vector<News> bad_news(const NightReport& night) {
+  using About = News::About;
+  std::vector<News> news;
+  const auto add = [&news](About about, std::string_view subject, std::string_view trouble = {}) {
+    news.push_back({about, std::string(subject), std::string(trouble)});
+  };
+  for (const std::string& name : slower_scenarios(night)) add(About::scenario, name, "slower");
+  for (const std::string& name : no_longer_survived(night))
+    add(About::scenario, name, "not-survived");
   for (const NightRun& one : night.runs) {
     if (!one.is_bad()) continue;
     const RunSummary& run = one.run;
-    news.push_back(fmt::format("{} {}", run.scenario, name_of(outcome_of_run(run))));
-    for (const std::string& check : run.failed) news.push_back(run.scenario + " fails:" + check);
+    add(About::scenario, run.scenario, name_of(outcome_of_run(run)));
+    for (const std::string& check : run.failed)
+      add(About::scenario, run.scenario, "fails:" + check);
   }
-  if (night.are_users_harmed())
-    news.push_back(fmt::format("{}{}", kUsersNews, name_of(night.users->state)));
+  if (night.are_users_harmed()) add(About::users, name_of(night.users->state));
   if (night.ended_by && (was_unfit_for_tests(night) || night.ended_by == NotRun::left_dirty ||
                          night.ended_by == NotRun::not_begun))
-    news.emplace_back(name_of(*night.ended_by));
-  if (standby_failed(night)) news.push_back(std::string(kNightRehearsal) + " no-standby");
-  if (could_not_even_rehearse(night))
-    news.push_back(std::string(kNightRehearsal) + " not-possible");
+    add(About::ending, name_of(*night.ended_by));
+  if (standby_failed(night)) add(About::scenario, kNightRehearsal, "no-standby");
+  if (could_not_even_rehearse(night)) add(About::scenario, kNightRehearsal, "not-possible");
   for (const NightShortage& one : night.shortages) news.push_back(one.news());
   for (const NightFinding& one : night.findings) news.push_back(one.news());
-  if (!night.move.empty()) news.push_back("primary:" + night.primary);
+  if (!night.move.empty()) add(About::move, night.primary);
   std::ranges::sort(news);
   return news;
 }

@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/analysis/night/news.h"
 #include "harness/analysis/night/plan.h"
 #include "harness/analysis/table/select.h"
 #include "harness/execution/facts/users.h"
@@ -66,8 +67,8 @@ struct NightRun {
 // A scenario's last two nights were its slowest, so it was rerun and compared.
 struct NightDoubt {
   std::string scenario;
-  std::size_t runs = 0;  // number of extra runs
-  std::string answer;    // "regression", "no-regression", "unknown"
+  std::size_t runs = 0;               // number of extra runs
+  Verdict answer = Verdict::unknown;  // fail: it has become slower
 };
 struct NightPassedOver {
   std::string scenario;
@@ -80,9 +81,8 @@ struct NightShortage {
   std::string resource;
   std::string place;
 
-  std::string news() const;
+  News news() const;
 };
-inline constexpr std::string_view kShortageNews = "headroom:";
 
 // An error or a warning of `check`.
 struct NightFinding {
@@ -94,11 +94,8 @@ struct NightFinding {
   bool is_stale = false;  // an earlier night found it, and this one could not look
   std::string key = {};   // tells it from the rule's other findings there; empty before 1.4.0
 
-  std::string news() const;
+  News news() const;
 };
-inline constexpr std::string_view kFindingNews = "check:";
-
-inline constexpr std::string_view kUsersNews = "users:";
 
 struct NightReport {
   int schema_version = 1;
@@ -110,6 +107,7 @@ struct NightReport {
   // Why nothing ran, or why it ended early: one reason for all remaining runs.
   std::optional<NotRun> ended_by;
   Text why;                         // details from a node or the program
+  bool was_terminated = false;      // it was stopped by a signal other than that of Ctrl-C
   std::optional<UsersState> users;  // at its end; none: there is no service
   int nights_for_all = 1;
   std::vector<NightRun> runs;  // in run order
@@ -127,7 +125,7 @@ struct NightReport {
   bool night_before_cut = false;       // it was killed, or the machine went down
   std::vector<std::string> finished;   // runs whose pending rest this night has done
   // Recipient -> the bad news that it has received, in this night or an earlier one.
-  std::map<std::string, std::vector<std::string>> told;
+  std::map<std::string, std::vector<News>> told;
   std::vector<std::string> not_told;             // recipients that could not be reached
   std::map<std::string, std::string> heard_utc;  // when each recipient last got a message
 
@@ -136,7 +134,8 @@ struct NightReport {
   std::filesystem::path cluster_file;
   std::optional<ExitCode> failure;  // of an error that has ended it without a result
   std::string run_to_heal;
-  Text first_aid;  // what `check` advises first
+  bool has_filled_disk = false;  // the result of its last run found no room
+  Text first_aid;                // what `check` advises first
 
   bool are_users_harmed() const { return users && users->are_harmed(); }
 };
@@ -162,7 +161,7 @@ std::vector<std::string> rules_with_errors(const NightReport& night);
 bool is_night_off(const NightReport& night);
 // No run reached its end, although one was due.
 bool has_tested_nothing(const NightReport& night);
-// Ctrl-C: whoever pressed it knows. Any other stop has a `why`.
+// Ctrl-C: whoever pressed it knows.
 bool was_stopped_by_hand(const NightReport& night);
 // Sets `outcome` by what ran and what ended it.
 void judge_night(NightReport& night);
@@ -172,8 +171,7 @@ void judge_killed_night(NightReport& night, const Text& why);
 std::vector<std::string> slower_scenarios(const NightReport& night);
 // Those whose fault the cluster used to survive, and no longer does.
 std::vector<std::string> no_longer_survived(const NightReport& night);
-// "kill-prod violated", "unwell" ...: equal for the same bad news in two nights.
-std::vector<std::string> bad_news(const NightReport& night);
+std::vector<News> bad_news(const NightReport& night);  // sorted
 ExitCode exit_code_for(const NightReport& night);
 
 }  // namespace ernstfall

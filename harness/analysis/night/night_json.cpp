@@ -1,5 +1,7 @@
 // night_json: night.json, as it is written and read back.
+#include "harness/analysis/compare/comparison.h"
 #include "harness/analysis/night/night.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
@@ -27,7 +29,19 @@ void night_users_fields(JsonFields& fields, UsersState& users) {
 void doubt_fields(JsonFields& fields, NightDoubt& doubt) {
   fields("scenario", doubt.scenario);
   fields("runs", doubt.runs);
-  fields("answer", doubt.answer);
+  std::string answer(named(kComparisonVerdicts, doubt.answer).name);
+  fields("answer", answer);
+  if (fields.input() == nullptr) return;
+  for (const Named<Verdict>& one : kComparisonVerdicts)
+    if (one.name == answer) doubt.answer = one.value;
+}
+
+void told_field(JsonFields& fields, std::map<std::string, std::vector<News>>& told) {
+  std::map<std::string, Argv> stored;
+  for (const auto& [name, news] : told) stored[name] = pluck(news, stored_spelling);
+  fields("told", stored);
+  if (fields.input() == nullptr) return;
+  for (const auto& [name, spellings] : stored) told[name] = pluck(spellings, parse_news);
 }
 
 void shortage_fields(JsonFields& fields, NightShortage& one) {
@@ -79,7 +93,7 @@ void json_fields(JsonFields& fields, NightReport& night) {
   fields("unknown_rules", night.unknown_rules);
   fields("passed_over", night.passed_over, passed_over_fields);
   fields("changes", night.changes);
-  fields("told", night.told);
+  told_field(fields, night.told);
   fields("not_told", night.not_told);
   fields.if_set("heard", night.heard_utc);
   // What a node or the program said has no message.
@@ -87,6 +101,8 @@ void json_fields(JsonFields& fields, NightReport& night) {
   if (input != nullptr ? input->contains("why_message") : night.why.id != Msg::name_only)
     message_field(fields, "why", night.why);
   optional_message_field(fields, "move", night.move);
+  if (input != nullptr)
+    night.was_terminated = night.ended_by == NotRun::stopped && !night.why.empty();
 }
 
 NightReport night_from(const Json& json, const std::filesystem::path& night_folder) {

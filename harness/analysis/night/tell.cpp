@@ -11,30 +11,35 @@ namespace {
 using NightEvent = NotifyConfig::Event;
 
 // A finding that an older release has told has another key now, and is still known.
-std::vector<std::string> known_before(const std::string& name, const NightReport& night,
-                                      const NightReport* before) {
+std::vector<News> known_before(const std::string& name, const NightReport& night,
+                               const NightReport* before) {
   if (before == nullptr || !before->told.contains(name)) return {};
-  std::vector<std::string> known = before->told.at(name);
+  std::vector<News> known = before->told.at(name);
   for (NightFinding one : night.findings) {
-    const std::string news = one.news();
+    const News news = one.news();
     one.key.clear();
     if (!one.is_new && contains(known, one.news())) add_once(known, news);
   }
   return known;
 }
 
-// News of a scenario that did not run in this night still holds.
-bool still_holds(const std::string& news, const NightReport& night) {
+// News holds until a night has seen the opposite.
+bool still_holds(const News& news, const NightReport& night) {
   if (contains(bad_news(night), news)) return true;
-  // So does harm to users, until they are seen to be served.
-  if (news.starts_with(kUsersNews)) return night.users && night.users->state == Users::unknown;
-  // So does a shortage, until that resource is seen to have room.
-  if (news.starts_with(kShortageNews))
-    return !contains(night.with_room, &NightShortage::news, news);
-  const std::size_t space = news.find(' ');
-  return space != std::string::npos && std::ranges::none_of(night.runs, [&](const NightRun& run) {
-           return run.run.scenario == news.substr(0, space);
-         });
+  switch (news.about) {
+    case News::About::scenario:
+      return std::ranges::none_of(
+          night.runs, [&news](const NightRun& one) { return one.run.scenario == news.subject; });
+    case News::About::users:
+      return night.users && night.users->state == Users::unknown;
+    case News::About::shortage:
+      return !contains(night.with_room, &NightShortage::news, news);
+    case News::About::finding:  // a night that could not look carries it among its own
+    case News::About::ending:
+    case News::About::move:
+      break;
+  }
+  return false;
 }
 
 // Silence about these would pass for a good night.
@@ -42,11 +47,6 @@ bool must_repeat(const NightReport& night) {
   if (night.are_users_harmed() || night.ended_by == NotRun::killed) return true;
   return !was_stopped_by_hand(night) &&
          (has_tested_nothing(night) || night.ended_by == NotRun::stopped);
-}
-
-bool waits_for_all_clear(const std::vector<std::string>& known) {
-  return std::ranges::any_of(known,
-                             [](const std::string& news) { return news.starts_with(kUsersNews); });
 }
 
 }  // namespace
@@ -76,25 +76,25 @@ bool is_told(const NotifyConfig& who, const std::string& name, const NightReport
   if (!event) return false;
   if (is_week_over(who, name, night)) return true;
   if (must_repeat(night) && (wants(*event) || wants(NightEvent::bad))) return true;
-  const std::vector<std::string> known = known_before(name, night, before);
-  if (night.users && night.users->are_served() && waits_for_all_clear(known)) return true;
+  const std::vector<News> known = known_before(name, night, before);
+  const bool waits_for_all_clear = contains(known, &News::about, News::About::users);
+  if (night.users && night.users->are_served() && waits_for_all_clear) return true;
   const bool changed = before != nullptr && bad_news(*before) != bad_news(night);
   if (wants(NightEvent::changed) && changed) return true;
   if (wants(*event) && (who.repeat || *event == NightEvent::good)) return true;
   // A new warning leaves the night good, but is for those who want bad news.
   if (!wants(*event == NightEvent::good ? NightEvent::bad : *event)) return false;
-  const std::vector<std::string> news = bad_news(night);
-  return std::ranges::any_of(news,
-                             [&known](const std::string& one) { return !contains(known, one); });
+  const std::vector<News> news = bad_news(night);
+  return std::ranges::any_of(news, [&known](const News& one) { return !contains(known, one); });
 }
 
-std::vector<std::string> known_after(const std::string& name, const NightReport& night,
-                                     const NightReport* before, bool told) {
-  std::vector<std::string> known;
-  for (const std::string& news : known_before(name, night, before))
+std::vector<News> known_after(const std::string& name, const NightReport& night,
+                              const NightReport* before, bool told) {
+  std::vector<News> known;
+  for (const News& news : known_before(name, night, before))
     if (still_holds(news, night)) known.push_back(news);
   if (told)
-    for (const std::string& news : bad_news(night)) add_once(known, news);
+    for (const News& news : bad_news(night)) add_once(known, news);
   return known;
 }
 

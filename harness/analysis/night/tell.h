@@ -20,7 +20,7 @@ bool is_told(const NotifyConfig& who, const std::string& name, const NightReport
 // `name` wants a sign of life, and has heard nothing for a week.
 bool is_week_over(const NotifyConfig& who, const std::string& name, const NightReport& night);
 // The bad news that `name` knows after the night; `told`: was notified.
-std::vector<std::string> known_after(const std::string& name, const NightReport& night,
-                                     const NightReport* before, bool told);
+std::vector<News> known_after(const std::string& name, const NightReport& night,
+                              const NightReport* before, bool told);
 
 }  // namespace ernstfall

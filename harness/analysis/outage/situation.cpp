@@ -22,6 +22,15 @@ Text Situation::move() const {
                                                     : Text(UtcValue{primary_since_utc}))}};
 }
 
+void leave_to_run(Situation& situation) {
+  if (!situation.lock) return;
+  situation.procedures.clear();
+  if (!situation.is_outage()) return;
+  situation.waits_for_run = true;
+  if (situation.advice.promotion == outage::Promotion::safe)
+    situation.advice.promotion = outage::Promotion::only_if;
+}
+
 std::vector<Procedure> procedures_of(const Situation& situation, const Cluster& cluster,
                                      const std::vector<outage::Replica>& replicas) {
   if (!situation.is_outage() && !situation.moved_from.empty())

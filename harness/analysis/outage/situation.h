@@ -4,6 +4,7 @@
 
 #include "harness/analysis/outage/advice.h"
 #include "harness/analysis/outage/commands.h"
+#include "harness/execution/facts/host_sections.h"
 #include "harness/execution/facts/users.h"
 #include "harness/input/kubernetes/as_found.h"
 
@@ -26,11 +27,17 @@ struct Situation {
   std::vector<Text> nodes;  // a line for each copy, and for each silent node
   FoundObjects suspensions;
   std::vector<Procedure> procedures;
+  std::optional<RunLock> lock;   // so the outage may be that run's fault at work
+  bool waits_for_run = false;    // see leave_to_run()
   bool may_show_secrets = true;  // on the console; false where that is a run's log
 
   bool is_outage() const { return advice.which != outage::Case::healthy; }
   Text move() const;  // "The service has been on mirror since ..."
 };
+
+// For whoever is not the run that holds the lock. Commands would race that run's undo, so an outage
+// then has none, and no promotion is safe.
+void leave_to_run(Situation& situation);
 
 // A procedure for each option of the advice. On a healthy cluster that has moved, the failback.
 std::vector<Procedure> procedures_of(const Situation& situation, const Cluster& cluster,

@@ -67,16 +67,16 @@ std::string slower_since(const TrendScenario& row, const std::vector<NightReport
   for (auto night = nights.rbegin(); night != nights.rend() && night->started_utc > known; ++night)
     for (const NightDoubt& doubt : night->doubts)
       if (doubt.scenario == row.scenario)
-        return doubt.answer == named(kComparisonVerdicts, Verdict::fail).name ? night->started_utc
-                                                                              : std::string();
+        return doubt.answer == Verdict::fail ? night->started_utc : std::string();
   return {};
 }
 
 std::vector<TrendGap> gaps_between(const std::vector<NightReport>& nights,
                                    const std::string& now_utc) {
   std::vector<double> starts;
+  // One that is dated in the future would hide that the nights have stopped.
   for (const NightReport& night : nights)
-    starts.push_back(parse_utc(night.started_utc).value_or(0));
+    if (night.started_utc <= now_utc) starts.push_back(parse_utc(night.started_utc).value_or(0));
   std::vector<double> between;
   for (std::size_t i = 1; i < starts.size(); ++i)
     if (const double apart = starts[i] - starts[i - 1]; apart > kDaySeconds / 2)

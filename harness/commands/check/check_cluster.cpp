@@ -37,6 +37,7 @@ Result<ExitCode> check_and_print(const CheckRequest& arguments) {
   ERNSTFALL_TRY(
       LintReport report,
       check_until_fit(cluster, choice, arguments.wait.value_or(Nanos()), stop_on_signals()));
+  if (!arguments.output.all) leave_to_run(report.situation);
   add_measured_costs(report, past_runs(arguments.runs, report.cluster, false));
   arguments.output.print(report);
   return exit_code_for(report);

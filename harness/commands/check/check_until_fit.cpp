@@ -70,6 +70,9 @@ Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& cho
   std::string said;
   while (true) {
     LintReport report = check_cluster_now(*nodes, choice, stop);
+    // Nodes that were not waited for would pass for dead ones.
+    if (stop.stop_requested())
+      return fail(Errc::cancelled, "stopped before the nodes had answered");
     // No wait removes an obstacle to the rollout.
     if (report.may_be_tested() == LintOutcome::State::passed || until.expired()) return report;
     if (const std::string why = in_the_way(report); why != std::exchange(said, why))

@@ -82,7 +82,8 @@ void add_check(const Commands& commands) {
                    "folder of runs, to show the measured harm beside a warning")
       ->capture_default_str()
       ->check(CLI::ExistingDirectory);
-  command->add_flag("--all", options->output.all, "also list the rules that passed");
+  command->add_flag("--all", options->output.all,
+                    "also list the rules that passed, and advise although a run holds the cluster");
   add_output_options(*command, options->output);
 }
 

@@ -63,6 +63,7 @@ class Gate {
     ERNSTFALL_TRY(past_, recall(settings_.runs, cluster_.name, {}, settings_.dry_run));
     if (tests_.rehearsal) report_.rehearsal.state = GateRehearsal::State::due;
     auto installed = ask_installed(*nodes, stop_);
+    if (stop_.stop_requested()) return fail(Errc::cancelled, "stopped before any test");
     // A node that cannot be asked is one of the reasons why the gate stays shut, and no error.
     if (!installed && report_.may_be_tested()) return tl::unexpected(std::move(installed.error()));
     // What could not be read would be listed as removed.

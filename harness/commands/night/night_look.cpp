@@ -5,6 +5,7 @@
 #include "harness/commands/output.h"
 #include "harness/execution/facts/try_an_upload.h"
 #include "harness/execution/run/guards/guards.h"
+#include "harness/execution/run/guards/in_progress.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/execution/run/state/cluster_state.h"
 
@@ -16,10 +17,22 @@ namespace {
 constexpr Nanos kAskMax = std::chrono::seconds(10);
 constexpr Nanos kLookAgainAfter = std::chrono::seconds(10);
 constexpr int kLooksAtAnOutage = 3;
+constexpr Nanos kLockMargin = std::chrono::seconds(2);  // a node counts whole seconds
 
 bool may_be_a_hiccup(const LintReport& report) {
   const Users state = report.situation.users.state;
   return state == Users::cut_off || state == Users::logins_fail;
+}
+
+// The lock of a dead run expires within two minutes, so one that outlasts its time was renewed.
+Result<LintReport> check_without_a_run(const Cluster& cluster, const World& world,
+                                       const std::stop_token& stop) {
+  Result<LintReport> report = check_until_fit(cluster, {}, {}, stop, world);
+  if (!report || !report->situation.lock) return report;
+  sleep_until(Deadline::after(report->situation.lock->left + kLockMargin), stop);
+  report = check_until_fit(cluster, {}, {}, stop, world);
+  if (!report || !report->situation.lock) return report;
+  return tl::unexpected(run_from_elsewhere(cluster.name, report->situation.lock->owner));
 }
 
 bool is_turned_away(const UsersState& users) {
@@ -40,26 +53,28 @@ bool is_under_test(const Cluster& cluster) {
   return lock && !*lock;
 }
 
-std::optional<LintReport> look_at_cluster(NightReport& night, const Cluster& cluster,
-                                          const World& world, const std::stop_token& stop) {
-  auto report = check_until_fit(cluster, {}, {}, stop, world);
+Result<LintReport> look_at_cluster(NightReport& night, const Cluster& cluster, const World& world,
+                                   const std::stop_token& stop) {
+  auto report = night_look::check_without_a_run(cluster, world, stop);
   for (int looks = 1;
        looks < night_look::kLooksAtAnOutage && report && night_look::may_be_a_hiccup(*report) &&
        sleep_until(Deadline::after(cluster.scaled(night_look::kLookAgainAfter)), stop);
        ++looks)
-    report = check_until_fit(cluster, {}, {}, stop, world);
+    report = night_look::check_without_a_run(cluster, world, stop);
+  if (stop.stop_requested()) report = fail(Errc::cancelled, "stopped");
   warn_on(report);
   if (cluster.service) night.users.emplace();
   night.first_aid = {};
-  if (!report || stop.stop_requested()) return std::nullopt;
+  if (!report) return report;
   const Situation& now = report->situation;
   if (cluster.service) night.users = now.users;
   if (now.users.state == Users::cut_off && !now.advice.options.empty())
     night.first_aid = now.advice.options.front().title;
   if (now.users.state == Users::served && check_window_now(cluster))
-    if (UsersState uploads = try_an_upload(cluster, world, stop); uploads.are_harmed())
+    if (UsersState uploads = try_an_upload(cluster, world, stop);
+        uploads.are_harmed() && !stop.stop_requested())
       night.users = std::move(uploads);
-  return std::move(*report);
+  return report;
 }
 
 NotRun why_not_begun(const Error& error) {
@@ -88,11 +103,11 @@ NotRun why_not_begun(const Error& error) {
   return NotRun::not_begun;
 }
 
-NotRun whose_trouble(const NightReport& night, const Cluster& cluster, const World& world,
-                     const std::stop_token& stop) {
+NotRun whose_trouble(const NightReport& night, const std::optional<UsersState>& seen_by_run,
+                     const Cluster& cluster, const World& world, const std::stop_token& stop) {
   if (night.are_users_harmed()) return NotRun::unwell;
   // The trouble may be over by now.
-  const UsersState seen = users_named_in(night.why).value_or(night.users.value_or(UsersState()));
+  const UsersState seen = seen_by_run.value_or(night.users.value_or(UsersState()));
   if (seen.state == Users::only_this_machine || night_look::is_turned_away(seen))
     return NotRun::locked_out;
   const auto nodes = NodeSet::open(cluster, world);
@@ -101,9 +116,10 @@ NotRun whose_trouble(const NightReport& night, const Cluster& cluster, const Wor
       **nodes, StateDepth::health, Deadline::after(cluster.scaled(night_look::kAskMax)), stop);
   if (std::ranges::any_of(now.nodes, night_look::refuses_us)) return NotRun::locked_out;
   // If no node answers, the network may be down, which says nothing about the cluster.
-  const bool was_alone = now.unreachable().size() == cluster.nodes.size() ||
-                         seen.reason == UsersReason::nobody_answers ||
-                         seen.reason == UsersReason::link_was_down;
+  // After a stop, none was waited for.
+  const bool was_alone =
+      (!stop.stop_requested() && now.unreachable().size() == cluster.nodes.size()) ||
+      seen.reason == UsersReason::nobody_answers || seen.reason == UsersReason::link_was_down;
   return was_alone ? NotRun::unreachable : NotRun::unwell;
 }
 

@@ -2,6 +2,7 @@
 #include <fmt/core.h>
 
 #include "harness/analysis/table/impact_estimate.h"
+#include "harness/analysis/table/true_dates.h"
 #include "harness/commands/night/night_run.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/execution/faults/fault.h"
@@ -46,6 +47,12 @@ Result<std::optional<Nanos>> open_for(const Cluster& cluster) {
   return std::optional<Nanos>(std::chrono::seconds(open_until(windows, now) - now));
 }
 
+Result<RunTable> past_of_night(const Cluster& cluster, const NightSettings& settings,
+                               bool only_reads) {
+  ERNSTFALL_TRY(RunTable table, recall(settings.runs, cluster.name, {}, only_reads));
+  return with_true_dates(std::move(table), format_utc(wall_now()));
+}
+
 std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const Cluster& cluster,
                                     const std::vector<RunSummary>& past) {
   for (NightTurn& turn : turns)
@@ -55,7 +62,7 @@ std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const Cluster&
 
 Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                         const NightSettings& settings) {
-  ERNSTFALL_TRY(const RunTable known, recall(settings.runs, cluster.name, {}, true));
+  ERNSTFALL_TRY(const RunTable known, past_of_night(cluster, settings, true));
   const std::vector<NightTurn> turns =
       with_resyncs(night_turns(scenarios, known.runs, settings.budget, night_choice(cluster)),
                    cluster, known.runs);

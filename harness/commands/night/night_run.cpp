@@ -5,10 +5,9 @@
 
 #include <algorithm>
 
+#include "harness/analysis/night/early_end.h"
 #include "harness/analysis/night/findings.h"
-#include "harness/analysis/overview/overview.h"
 #include "harness/analysis/run/to_accept.h"
-#include "harness/analysis/table/read_rows.h"
 #include "harness/analysis/trend/doubt.h"
 #include "harness/analysis/trend/trend.h"
 #include "harness/commands/launch/catalogue.h"
@@ -16,6 +15,8 @@
 #include "harness/commands/limits/limits_page.h"
 #include "harness/commands/night/night_heal.h"
 #include "harness/commands/night/night_look.h"
+#include "harness/commands/night/night_pages.h"
+#include "harness/commands/night/night_result.h"
 #include "harness/commands/night/night_tell.h"
 #include "harness/commands/night/outbox.h"
 #include "harness/commands/results/remembered.h"
@@ -30,7 +31,6 @@
 #include "harness/input/cluster/roles.h"
 #include "harness/input/cluster/stored_cluster.h"
 #include "reports/json/night_metrics.h"
-#include "reports/pages/emergency.h"
 #include "reports/render.h"
 
 namespace ernstfall {
@@ -40,16 +40,6 @@ namespace fs = std::filesystem;
 
 std::string now_utc() {
   return format_utc(wall_now());
-}
-
-bool found_nothing_steady(Msg why) {
-  return why == Msg::rec_not_steady || why == Msg::rec_nothing_touched;
-}
-
-Text what_is_left(const RunReport& report) {
-  if (!report.aftermath.emergency.empty())
-    return {Msg::alarm_emergency, {inner(report.aftermath.emergency)}};
-  return report.pending.empty() ? Text() : Text(Msg::alarm_pending, {report.pending});
 }
 
 class NightInProgress {
@@ -74,7 +64,7 @@ class NightInProgress {
     ERNSTFALL_TRY(EarlierRunsHealed healed, heal_earlier_runs(cluster_, settings_, stop_));
     night_.finished = std::move(healed.finished);
     unhealed_ = std::move(healed.problems);
-    ERNSTFALL_TRY(table_, recall(settings_.runs, cluster_.name));
+    ERNSTFALL_TRY(table_, past_of_night(cluster_, settings_, false));
     request_.past = &table_;
     const std::size_t runs_before = table_.runs.size();
     turns_ = night_turns(scenarios, table_.runs, settings_.budget, night_choice(cluster_));
@@ -87,7 +77,7 @@ class NightInProgress {
     ERNSTFALL_CHECK(take_turns());
     for (const NightTurn& turn : turns_) ERNSTFALL_CHECK(settle_any_doubt(turn));
     close(runs_before);
-    warn_on(renew_emergency_page());
+    warn_on(renew_emergency_page(cluster_, check_, table_.runs, settings_.runs, language_));
     if (!settings_.metrics.empty())
       warn_on(write_night_metrics(settings_.metrics, night_, table_.runs, limits_));
     messenger_.tell_end(night_, before_ ? &*before_ : nullptr);
@@ -154,7 +144,11 @@ class NightInProgress {
   // A staging copy has no users, and another run's fault would pass for an outage.
   std::optional<LintReport> look() {
     if (settings_.on_twin || night_.ended_by == NotRun::busy) return std::nullopt;
-    return look_at_cluster(night_, cluster_, *settings_.world, stop_);
+    Result<LintReport> report = look_at_cluster(night_, cluster_, *settings_.world, stop_);
+    if (report) return std::move(*report);
+    const bool could_begin = !night_.ended_by && begun_ == SteadyTime();
+    if (could_begin && report.error().code == Errc::busy) end(NotRun::busy, report.error().what);
+    return std::nullopt;
   }
 
   void run_check() {
@@ -167,7 +161,7 @@ class NightInProgress {
     check_ = *report;
     // A run waits for the end of a maintenance.
     if (night_.are_users_harmed() && night_.users->state != Users::maintenance)
-      end(NotRun::unwell, night_.users->why);
+      end(NotRun::unwell, night_.users->why, night_.users);
   }
 
   // The title is about the users as the tests have left them.
@@ -177,22 +171,12 @@ class NightInProgress {
     if (begun_ != SteadyTime() && !was_refused) look();
     if (stop_.stop_requested() && !night_.ended_by) end(NotRun::stopped, {});
     const ExitCode signal = exit_code_after_signals(ExitCode::pass);
-    if (night_.ended_by == NotRun::stopped && signal != ExitCode::pass &&
-        signal != ExitCode::interrupted)
-      night_.why = Msg::ni_terminated;
+    night_.was_terminated = night_.ended_by == NotRun::stopped && signal != ExitCode::pass &&
+                            signal != ExitCode::interrupted;
+    if (night_.was_terminated) night_.why = Msg::ni_terminated;
     if (night_.ended_by != NotRun::unwell) return;
-    const NotRun reason = whose_trouble(night_, cluster_, *settings_.world, stop_);
+    const NotRun reason = whose_trouble(night_, seen_at_end_, cluster_, *settings_.world, stop_);
     blame(night_, reason, before_ ? *before_ : NightReport());
-  }
-
-  // In an outage the page of the last good night is the one that is needed.
-  Status renew_emergency_page() const {
-    if (check_.situation.primary.empty() || check_.situation.is_outage()) return {};
-    const Document page = emergency_page(cluster_, check_, table_.runs, now_utc());
-    const std::string stem = fs::path(settings_.runs) / emergency_page_stem(cluster_);
-    ERNSTFALL_CHECK(
-        write_file_atomic(stem + ".txt", write_console(page, false, language_), kPrivateMode));
-    return write_file_atomic(stem + ".html", write_html(page, language_), kPrivateMode);
   }
 
   // Before any fault, and never beside another run's: either would pass for the cluster's state.
@@ -207,7 +191,8 @@ class NightInProgress {
             .push_back({row.node, std::string(type_of(row.resource).name), row.place});
   }
 
-  void end(NotRun reason, const Text& why) {
+  void end(NotRun reason, const Text& why, std::optional<UsersState> seen = {}) {
+    seen_at_end_ = std::move(seen);
     night_.ended_by = reason;
     night_.why = why;
   }
@@ -249,7 +234,8 @@ class NightInProgress {
       if (const auto passed_over = finish(scenario, made)) {
         night_.passed_over.push_back(*passed_over);
       } else {
-        NightRun& run = night_.runs.emplace_back(night_run(*made->summary, table_.runs));
+        NightRun& run =
+            night_.runs.emplace_back(night_run(summary_in_any_case(*made), table_.runs));
         run.can_be_accepted = !is_accepted(run.run.accepted) &&
                               to_accept(made->loaded.report, now_utc().substr(0, 10)).has_value();
       }
@@ -278,7 +264,7 @@ class NightInProgress {
       return passed_over ? nullptr : begin(turn);
     };
     const auto take = [&](const Scenario& scenario, const Result<MadeRun>& made) {
-      has_failed = finish(scenario, made).has_value();
+      has_failed = finish(scenario, made).has_value() || !made->summary;
       if (!has_failed) more.push_back(*made->summary);
       return Status();
     };
@@ -286,9 +272,7 @@ class NightInProgress {
     if (more.empty()) return {};
     const auto settled = settle_doubt(name, before, more, catalogue());
     warn_on(settled);
-    const Verdict answer = settled.value_or(Verdict::unknown);
-    night_.doubts.push_back(
-        {name, more.size(), std::string(named(kComparisonVerdicts, answer).name)});
+    night_.doubts.push_back({name, more.size(), settled.value_or(Verdict::unknown)});
     return {};
   }
 
@@ -313,23 +297,27 @@ class NightInProgress {
   std::optional<NightPassedOver> take_result(const Scenario& scenario, const MadeRun& made) {
     const RunReport& report = made.loaded.report;
     fmt::print(stderr, "-- {}: {}\n", scenario.name, name_of(report.verdict));
-    if (!made.summary) return not_begun(scenario, made.summary.error());
+    const EarlyEnd early = early_end_of(report.aborted);
+    if (!made.summary) night_.has_filled_disk = made.summary.error().is_disk_full;
     if (report.verdict == RunVerdict::dirty) {
       night_.run_to_heal = made.folder.string();
-      end(NotRun::left_dirty, what_is_left(report));
+      end(NotRun::left_dirty,
+          sentences(what_is_left(report), made.summary ? Text() : what_was_done(made)));
+    } else if (!made.summary) {
+      end(NotRun::not_begun, what_was_done(made));
     } else if (read_journal(made.folder).value_or(JournalState()).is_watched()) {
       // The order could arrive in the middle of the next fault.
       end(NotRun::unwell, Msg::end_order_unanswered);
-    } else if (report.aborted.id == Msg::rec_postponed) {
+    } else if (early.kind == EarlyEnd::Kind::postponed) {
       return not_begun(scenario, fail_with(Errc::postponed, report.aborted).value());
-    } else if (found_nothing_steady(report.aborted.id)) {
+    } else if (early.kind == EarlyEnd::Kind::not_steady) {
       // The service was not well: that is no result of the scenario.
-      end(NotRun::unwell, made.summary->aborted);
+      end(NotRun::unwell, report.aborted, early.users);
       return NightPassedOver{scenario.name, NotRun::unwell, {}};
-    } else if (hides_the_service(report.aborted)) {
-      end(NotRun::unwell, report.aborted);
+    } else if (early.kind == EarlyEnd::Kind::out_of_sight) {
+      end(NotRun::unwell, report.aborted, early.users);
     }
-    const double cost_ms = made.summary->cost_ms().value_or(report.duration_s * 1000);
+    const double cost_ms = summary_in_any_case(made).cost_ms().value_or(report.duration_s * 1000);
     spent_.outage += Nanos(static_cast<std::int64_t>(cost_ms * 1e6));
     return std::nullopt;
   }
@@ -340,7 +328,8 @@ class NightInProgress {
     const std::string why = reason == NotRun::stopped ? std::string() : to_string(error);
     fmt::print(stderr, "!  {}: {}\n", scenario.name, to_string(error));
     const auto users = users_named_in(message_of(error));
-    if (reason != NotRun::not_possible) end(reason, users && !why.empty() ? users->why : why);
+    if (reason != NotRun::not_possible)
+      end(reason, users && !why.empty() ? users->why : why, users);
     return {scenario.name, reason, reason == NotRun::not_possible ? why : std::string()};
   }
 
@@ -354,12 +343,7 @@ class NightInProgress {
     note_longer_outages(night_, table_.runs);
     night_.ended_utc = now_utc();
     judge_night(night_);
-    std::vector<fs::path> folders;
-    for (const NightRun& run : night_.runs) folders.emplace_back(run.run.folder);
-    if (folders.empty()) return;
-    warn_on(write_report(night_.folder, "overview",
-                         overview_of(rows_of_folders(folders, catalogue()), catalogue()),
-                         language_));
+    warn_on(write_night_overview(night_, language_));
   }
 
   const Cluster& cluster_;
@@ -369,6 +353,7 @@ class NightInProgress {
   Cluster owner_ = cluster_;
   Messenger messenger_{owner_, language_, *settings_.world, stop_};
   NightReport night_;
+  std::optional<UsersState> seen_at_end_;  // by whatever has ended the night early
   LintReport check_;
   std::optional<NightReport> before_;
   RunRequest request_ = settings_;

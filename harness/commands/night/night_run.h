@@ -22,6 +22,9 @@ struct NightSettings : RunRequest {
 
 // Until the hours end in which the cluster allows runs; none: they never end.
 Result<std::optional<Nanos>> open_for(const Cluster& cluster);
+// The cluster's runs and nights, in the order in which they really came.
+Result<RunTable> past_of_night(const Cluster& cluster, const NightSettings& settings,
+                               bool only_reads);
 std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const Cluster& cluster,
                                     const std::vector<RunSummary>& past);
 // Prints what would run now and what it would cost. Only reads files.

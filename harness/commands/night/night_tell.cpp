@@ -39,11 +39,9 @@ Notice notice_of(const NightReport& night, NotifyConfig::Event event, Language l
   return notice;
 }
 
-// The title without the cluster's name.
 UndeliveredMessage undelivered_of(const NightReport& night, const std::string& recipient,
                                   Language language) {
-  return {recipient, night.started_utc,
-          night_title(night, language).substr(night.cluster.size() + 2)};
+  return {recipient, night.started_utc, say(language, night_gist(night))};
 }
 
 std::vector<Text> undelivered_lines(const Outbox& outbox, const std::string& recipient) {

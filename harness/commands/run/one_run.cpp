@@ -103,8 +103,11 @@ Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
   progress->phase("report", outcome.folder.string());
   ERNSTFALL_TRY(LoadedRun loaded, load_run(outcome.folder, catalogue()));
   // A full disk must not keep the result from whoever waits for it.
-  warn_on(write_reports(outcome.folder, loaded.report, loaded.history, request.output.language));
+  const Status stored =
+      write_reports(outcome.folder, loaded.report, loaded.history, request.output.language);
+  warn_on(stored);
   MadeRun made{outcome.folder, std::move(loaded), read_summary(outcome.folder)};
+  if (!made.summary && !stored) made.summary = tl::unexpected(stored.error());
   if (!is_worse_than_before(made.loaded.report) || stop.stop_requested()) return made;
   progress->phase("check", "what is wrong with the cluster now");
   if (auto found = check_until_fit(cluster, {}, {}, stop, *request.world)) {

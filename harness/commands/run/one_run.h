@@ -49,7 +49,7 @@ Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
 struct MadeRun {
   std::filesystem::path folder;
   LoadedRun loaded;
-  Result<RunSummary> summary;  // an error if its result could not be stored
+  Result<RunSummary> summary;  // or why its result could not be stored
   // The result of `check` if the run left the cluster worse off; also written to check.html.
   std::optional<LintReport> found = {};
 };

@@ -172,6 +172,22 @@ Result<std::string> backup_age_of(const NodeFacts& host, const std::string& sect
   return std::to_string(std::max(0, whole_days(now_s - *made_s)));
 }
 
+// "lock 57 20261219T020000Z-kill-prod on desk (pid 7)"
+std::optional<RunLock> run_lock_in(const ClusterFacts& facts) {
+  std::optional<RunLock> longest;
+  for (const NodeFacts& host : facts.nodes) {
+    const auto lines = host.lines("ours");
+    if (!lines) continue;
+    for (const Argv& words : pluck(*lines, words_of)) {
+      if (words.size() < 3 || words[0] != "lock") continue;
+      const std::chrono::seconds left(parse_number<int>(words[1]).value_or(0));
+      if (!longest || left > longest->left)
+        longest = {join(Argv(words.begin() + 2, words.end()), " "), left};
+    }
+  }
+  return longest;
+}
+
 Result<Argv> unit_names(const NodeFacts& host, const std::string& section) {
   ERNSTFALL_TRY(const Argv lines, host.lines(section));
   return pluck(lines, [](const std::string& line) { return line.substr(0, line.find(' ')); });

@@ -49,6 +49,14 @@ inline constexpr int kRenewalDays = 14;  // by then, a certificate should have b
 // The age of the newest backup in days, or "never".
 Result<std::string> backup_age_of(const NodeFacts& host, const std::string& section);
 
+// A run holds the cluster, from whichever machine and cluster file.
+struct RunLock {
+  std::string owner;  // "RUN-ID on HOST (pid N)"
+  Nanos left{};       // until it expires, unless a run that lives renews it
+};
+// The one that lasts longest. None: no node that answers shows one.
+std::optional<RunLock> run_lock_in(const ClusterFacts& facts);
+
 // Of a section with the output of `systemctl list-units`.
 Result<Argv> unit_names(const NodeFacts& host, const std::string& section);
 // The lines of a section that have two words.

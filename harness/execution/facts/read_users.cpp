@@ -154,6 +154,8 @@ UsersSeen look_at_users(const NodeSet& nodes, const UserNeeds& needs, LookWhen w
     asked = ask();
     if (!is_in_doubt() || evidence.here->asked == failed_first) break;
   }
+  // The nodes' answers are missing then, and a failure here alone proves no outage.
+  if (asked && is_in_doubt() && stop.stop_requested()) asked = fail(Errc::cancelled, "stopped");
   if (asked) return {users_state(cluster, evidence), evidence.here.value_or(Sight())};
   const bool is_client = asked.error().code == Errc::unsupported;
   return {users_because(is_client ? UsersReason::client_broke : UsersReason::cannot_ask,

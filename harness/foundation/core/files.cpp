@@ -14,8 +14,10 @@ namespace ernstfall {
 
 Error errno_error(const std::filesystem::path& path, std::string_view action) {
   const int number = errno;
-  return Error{Errc::io, fmt::format("{}: {}", action, std::generic_category().message(number)),
-               path.string()};
+  return Error{.code = Errc::io,
+               .what = fmt::format("{}: {}", action, std::generic_category().message(number)),
+               .where = path.string(),
+               .is_disk_full = number == ENOSPC || number == EDQUOT};
 }
 
 Fd& Fd::operator=(Fd&& other) noexcept {

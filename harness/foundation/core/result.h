@@ -37,6 +37,7 @@ struct Error {
   std::string where;  // node, file:line:col, URL ...; may be empty
   // `what` as an id and values, for the few errors that reports translate (lang/stored.h).
   std::shared_ptr<const Text> message = {};
+  bool is_disk_full = false;  // of Errc::io: the file system or the quota has no room
 };
 
 template <typename T>

@@ -25,6 +25,8 @@ MESSAGE(now_on_this_machine, "on this machine", "auf diesem Rechner")
 
 // Reasons: what is known of the nodes.
 MESSAGE(now_try_upload, "Try an upload first. If it works, change nothing.", "Versuchen Sie zuerst einen Upload. Gelingt er, ändern Sie nichts.")
+MESSAGE(now_under_test, "UNDER TEST", "IM TEST")
+MESSAGE(now_run_holds, "The run {0} holds the cluster, and this may be its doing. Change nothing by hand: Ctrl-C there ends it and undoes its fault. If it has died, its lock ends within {1}, so ask again then. `check --all` gives the advice regardless.", "Der Lauf {0} belegt den Cluster, und dies kann sein Werk sein. Ändern Sie nichts von Hand: Strg-C beendet ihn dort und hebt seine Störung auf. Ist er abgestürzt, endet seine Sperre binnen {1}; fragen Sie dann erneut. `check --all` gibt den Rat trotzdem.")
 MESSAGE(now_maintenance, "The service says that it is in maintenance. Do not restart it: an upgrade may be under way. End the maintenance when that work is done.", "Der Dienst meldet, dass er gewartet wird. Starten Sie ihn nicht neu: Vielleicht läuft ein Upgrade. Beenden Sie die Wartung, wenn diese Arbeit getan ist.")
 MESSAGE(now_expired, "The service's certificate has expired, so clients refuse it. Renew it; a restart or a failover does not help.", "Das Zertifikat des Dienstes ist abgelaufen, deshalb lehnen Clients ihn ab. Erneuern Sie es; ein Neustart oder ein Failover hilft nicht.")
 MESSAGE(now_changing, "{0} still counts {1} as connected, and is about to notice a change. Run `check` again in a few seconds.", "{0} hält {1} noch für verbunden und bemerkt gleich eine Änderung. Rufen Sie `check` in einigen Sekunden erneut auf.")

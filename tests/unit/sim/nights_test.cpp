@@ -4,8 +4,11 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/analysis/night/tell.h"
+#include "harness/commands/check/check_until_fit.h"
+#include "harness/commands/night/night_look.h"
 #include "harness/commands/night/night_run.h"
 #include "harness/commands/results/remembered.h"
+#include "harness/execution/facts/read_users.h"
 #include "harness/foundation/core/lists.h"
 #include "reports/json/night_metrics.h"
 #include "reports/pages/night_message.h"
@@ -15,8 +18,11 @@
 namespace ernstfall::sim {
 namespace {
 
+using ::testing::AllOf;
 using ::testing::ElementsAre;
+using ::testing::HasSubstr;
 using ::testing::IsEmpty;
+using ::testing::Not;
 using ::testing::SizeIs;
 
 class Nights : public Simulation {
@@ -35,10 +41,11 @@ class Nights : public Simulation {
       one.expect = expect.value_or(one.expect);
     }
     std::optional<NightReport> report;
-    as_harness([&] {
-      report =
-          run_night(cluster, scenarios, request<NightSettings>(), stop_source.get_token()).value();
-    });
+    auto settings = request<NightSettings>();
+    settings.faults = faults;
+    if (at_begin) Scheduler::get().start_in(Scheduler::kOutside, std::exchange(at_begin, {}));
+    as_harness(
+        [&] { report = run_night(cluster, scenarios, settings, stop_source.get_token()).value(); });
     stop_source = {};
     return report;
   }
@@ -54,6 +61,8 @@ class Nights : public Simulation {
   }
 
   std::optional<Expectations> expect;  // in place of the scenarios' own
+  NightsConfig::Faults faults = NightsConfig::Faults::nightly;
+  std::function<void()> at_begin;  // of the next night, beside it
 
  private:
   const SteadyTime first_ = steady_now();
@@ -226,6 +235,120 @@ TEST(SimulatedNights, NothingBeginsAfterAStop) {
     EXPECT_THAT(night.runs, SizeIs(1));
     EXPECT_THAT(pluck(night.passed_over, &NightPassedOver::reason), ElementsAre(NotRun::stopped));
     EXPECT_THAT(nights.model.leftovers(), IsEmpty());
+  });
+}
+
+std::string message_of(const NightReport& night) {
+  return night_title(night, Language::english) + "\n" + night_text(night, Language::english);
+}
+
+TEST(SimulatedNights, NothingIsConcludedFromALookThatWasStopped) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    const auto nodes = NodeSet::open(nights.cluster, nights.world).value();
+    std::stop_source stopped;
+    stopped.request_stop();
+    const std::stop_token stop = stopped.get_token();
+    nights.as_harness([&] {
+      EXPECT_NE(whose_trouble({}, {}, nights.cluster, nights.world, stop), NotRun::unreachable);
+      const auto report = check_until_fit(nights.cluster, {}, {}, stop, nights.world);
+      EXPECT_TRUE(!report && report.error().code == Errc::cancelled);
+      const Sight refused{"refused", Meaning::no_answer};
+      EXPECT_EQ(
+          look_at_users(*nodes, reading_needs(nights.cluster), LookWhen::after_fault, stop, refused)
+              .users.state,
+          Users::unknown);
+    });
+  });
+}
+
+TEST(SimulatedNights, AStopAtAnyMomentBlamesNeitherTheNetworkNorTheCluster) {
+  for (Nanos after = 0s; after < 60s; after += after < 1s ? Nanos(40ms) : Nanos(4s))
+    in_simulated_time(1, [after] {
+      Nights nights({});
+      nights.at_begin = [&] {
+        pass(after);
+        nights.stop();
+      };
+      const NightReport night = nights.night({"kill-prod"}).value();
+      EXPECT_THAT(night.ended_by, ::testing::AnyOf(NotRun::stopped, std::nullopt))
+          << format_duration(after) << "\n"
+          << message_of(night);
+      EXPECT_FALSE(night.are_users_harmed()) << message_of(night);
+      EXPECT_THAT(rules_with_errors(night), IsEmpty()) << message_of(night);
+      pass(60s);
+      nights.wait_for_keepers();
+    });
+}
+
+// The other run has cut the Primary's power. `lives`: it renews its lock.
+NightReport night_beside_a_run(Nights& nights, bool lives) {
+  std::optional<SteadyTime> expires;
+  nights.model.own_script = [&](const Machine&, const std::string& order, const Argv&) {
+    if (order != "host") return std::optional<ExecResult>();
+    if (!expires || lives) expires = steady_now() + 100s;
+    const auto left_s = (*expires - steady_now()) / 1s;
+    const std::string lock =
+        left_s > 0 ? fmt::format("lock {} a-run on desk (pid 7)\n", left_s) : "";
+    return std::optional(ExecResult{0, "", "== ours\n" + lock + "== end\n", ""});
+  };
+  nights.model.power(nights.model.prod, false);
+  const NightReport night = nights.night({"kill-service"}).value();
+  nights.model.own_script = {};
+  return night;
+}
+
+TEST(SimulatedNights, TheFaultOfARunFromAnotherClusterFileIsNoOutage) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    const NightReport night = night_beside_a_run(nights, true);
+    EXPECT_EQ(night.ended_by, NotRun::busy);
+    EXPECT_EQ(event_of(night), NotifyConfig::Event::bad);
+    EXPECT_THAT(night.findings, IsEmpty());
+    EXPECT_THAT(message_of(night), AllOf(HasSubstr("a-run on desk"), Not(HasSubstr("cut off")),
+                                         HasSubstr("To do: see whether the other run hangs")));
+  });
+}
+
+TEST(SimulatedNights, TheLockOfADeadRunHidesNoOutage) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    const NightReport night = night_beside_a_run(nights, false);
+    EXPECT_EQ(event_of(night), NotifyConfig::Event::dirty);
+    EXPECT_THAT(message_of(night), AllOf(HasSubstr("users are cut off"), Not(HasSubstr("a-run"))));
+    EXPECT_LT(parse_utc(night.ended_utc).value() - parse_utc(night.started_utc).value(), 300);
+  });
+}
+
+TEST(SimulatedNights, ANightFromTheFuturePostponesNoFault) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    nights.faults = NightsConfig::Faults::weekly;
+    NightReport ahead = nights.night({"kill-service"}).value();
+    ahead.night_before = ahead.night_id;
+    ahead.started_utc = format_utc(wall_now() + 40 * 24h);
+    ASSERT_TRUE(make_directories(nights.runs / "ahead-night"));
+    ASSERT_TRUE(write_report(nights.runs / "ahead-night", "night", ahead, Language::english));
+    std::vector<std::size_t> runs;
+    for (int day = 1; day <= 8; ++day)
+      runs.push_back(nights.night({"kill-service"}).value().runs.size());
+    EXPECT_THAT(runs, ElementsAre(0, 0, 0, 0, 0, 0, 1, 0));
+  });
+}
+
+TEST(SimulatedNights, AFullDiskIsNamedWithWhatWasDoneToTheCluster) {
+  in_simulated_time(1, [] {
+    Nights nights({.writeback = 0s});
+    nights.after_the_fault([&] { nights.fill_own_disk(true); });
+    const NightReport night = nights.night({"kill-prod-attended", "kill-service"}).value();
+    nights.fill_own_disk(false);
+    EXPECT_THAT(night.runs, SizeIs(1));
+    EXPECT_THAT(message_of(night),
+                AllOf(HasSubstr("home: users are served; Ernstfall's disk is full"),
+                      HasSubstr("node.power-off on prod"), HasSubstr("a failover and its failback"),
+                      HasSubstr("To do: free space"), Not(HasSubstr("nothing was tested")),
+                      Not(HasSubstr("No such file"))));
+    nights.wait_for_keepers();
   });
 }
 

@@ -192,7 +192,7 @@ TEST(Night, WithoutANetworkNothingIsSaidOfTheCluster) {
   judge_night(report);
   EXPECT_EQ(report.outcome, NightOutcome::unwell);
   EXPECT_EQ(exit_code_for(report), ExitCode::unreachable);
-  EXPECT_THAT(bad_news(report), ElementsAre("unreachable"));
+  EXPECT_THAT(pluck(bad_news(report), stored_spelling), ElementsAre("unreachable"));
   EXPECT_THAT(night_text(report, Language::english),
               HasSubstr("No node could be reached from here"));
 }
@@ -225,12 +225,12 @@ TEST(Night, SaysWhatCouldNotBeJudged) {
 
 TEST(Night, SlowerIsBadNewsAndNoViolation) {
   NightReport report = night({run("a", 6)}, {run("a", 2)});
-  report.doubts = {{"a", 5, "regression"}, {"b", 5, "no-regression"}};
+  report.doubts = {{"a", 5, Verdict::fail}, {"b", 5, Verdict::pass}};
   judge_night(report);
   EXPECT_EQ(report.outcome, NightOutcome::slower);
   EXPECT_EQ(exit_code_for(report), ExitCode::pass);
   EXPECT_EQ(event_of(report), NotifyConfig::Event::bad);
-  EXPECT_THAT(bad_news(report), ElementsAre("a slower"));
+  EXPECT_THAT(pluck(bad_news(report), stored_spelling), ElementsAre("a slower"));
   EXPECT_THAT(night_text(report, Language::english),
               testing::AllOf(HasSubstr("5 more runs confirm that it has become slower"),
                              HasSubstr("5 more runs were as fast as before")));
@@ -241,9 +241,9 @@ TEST(Night, IsReadBackAsItWas) {
   NightReport report = night({run("a", 6, RunVerdict::violated)}, {run("a", 2)});
   report.passed_over = {{"c", NotRun::not_possible, "no power control\nfor prod"}};
   report.ended_by = NotRun::stopped;
-  report.doubts = {{"a", 5, "unknown"}};
+  report.doubts = {{"a", 5, Verdict::unknown}};
   report.night_before_cut = true;
-  report.told = {{"ntfy", {"a violated"}}};
+  report.told = {{"ntfy", {parse_news("a violated")}}};
   report.not_told = {"mail"};
   report.night_before = "20261115T020000Z-night";
   const fs::path night_folder = folder.path() / report.night_id;
@@ -259,7 +259,7 @@ TEST(Night, EverySentenceIsInTheCatalogue) {
   report.nights_for_all = 9;
   report.night_before_cut = true;
   report.runs[0].longer_since_utc = report.runs[0].run.started_utc;
-  report.doubts = {{"a", 5, "unknown"}, {"a", 5, "regression"}, {"a", 5, "no-regression"}};
+  report.doubts = {{"a", 5, Verdict::unknown}, {"a", 5, Verdict::fail}, {"a", 5, Verdict::pass}};
   for (const NotRun reason : {NotRun::over_budget, NotRun::never_fits, NotRun::window,
                               NotRun::stopped, NotRun::busy, NotRun::unwell, NotRun::unreachable,
                               NotRun::left_dirty, NotRun::not_possible, NotRun::not_begun}) {
@@ -353,7 +353,7 @@ TEST(NightRehearsal, AMissingToolIsBadNewsOnlyIfNothingElseRan) {
   night.passed_over.push_back({"rehearsal", NotRun::not_possible, "no dmsetup"});
   judge_night(night);
   EXPECT_EQ(event_of(night), NotifyConfig::Event::bad);
-  EXPECT_THAT(bad_news(night), ElementsAre("rehearsal not-possible"));
+  EXPECT_THAT(pluck(bad_news(night), stored_spelling), ElementsAre("rehearsal not-possible"));
   EXPECT_THAT(night_text(night, Language()), HasSubstr("no dmsetup"));
   night.runs = {night_run(run("b", 1), {})};
   judge_night(night);

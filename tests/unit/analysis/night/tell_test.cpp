@@ -124,8 +124,33 @@ TEST(NightTell, ChangedIsBothWays) {
 TEST(NightTell, AStopBySystemdIsTold) {
   NightReport stopped = night({run("a", 6)});
   stopped.ended_by = NotRun::stopped;
-  stopped.why = Msg::ni_terminated;
+  stopped.was_terminated = true;
   EXPECT_THAT(heard(phone(), {stopped, stopped}), ElementsAre(true, true));
+}
+
+TEST(NightTell, WhatAnEarlierReleaseHasToldIsReadByItsKindAndStoredAsItWas) {
+  using About = News::About;
+  const Json told = Json::parse(R"({"phone": ["kill-prod fails:rpo", "my fault slower", "unwell",
+      "users:cut-off", "headroom:prod:root-disk:/", "check:host.clock:prod:1a2b3c4d",
+      "primary:mirror"]})");
+  const NightReport read = night_from({{"told", told}}, {});
+  EXPECT_THAT(
+      read.told.at("phone"),
+      ElementsAre(News{About::scenario, "kill-prod", "fails:rpo"},
+                  News{About::scenario, "my fault", "slower"}, News{About::ending, "unwell"},
+                  News{About::users, "cut-off"}, News{About::shortage, "prod:root-disk:/"},
+                  News{About::finding, "host.clock:prod:1a2b3c4d"}, News{About::move, "mirror"}));
+  EXPECT_EQ(Json::parse(render_json(read))["told"], told);
+}
+
+TEST(NightTell, AStoredNightKeepsWhatItsMessageIsDecidedBy) {
+  NightReport stopped = ended_by(NotRun::stopped, Users::unknown);
+  stopped.users = users_because(UsersReason::login_refused, {"401"});
+  const auto stored = [&stopped] { return night_from(Json::parse(render_json(stopped)), {}); };
+  EXPECT_EQ(stored().users.value().reason, UsersReason::login_refused);
+  EXPECT_TRUE(was_stopped_by_hand(stored()));
+  stopped.why = Msg::ni_terminated;
+  EXPECT_FALSE(was_stopped_by_hand(stored()));
 }
 
 TEST(NightTell, HarmToUsersRepeatsAndEndsWithAnAllClear) {

@@ -228,7 +228,7 @@ TEST_F(RunsFolder, ANightIsReadBackAsItWas) {
   night.night_id = "20261116T020000Z-night";
   night.cluster = "home";
   night.started_utc = "2026-11-16T02:00:00.000Z";
-  night.told = {{"ntfy", {"a violated"}}};
+  night.told = {{"ntfy", {parse_news("a violated")}}};
   ASSERT_TRUE(make_directories(root() / night.night_id));
   ASSERT_TRUE(write_report(root() / night.night_id, "night", night, Language::english));
   recall();

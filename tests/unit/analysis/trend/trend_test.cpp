@@ -240,7 +240,7 @@ TEST(TrendDoubt, TwoSlowestNightsInARowAreLookedIntoOnce) {
   EXPECT_TRUE(is_in_doubt("kill-prod", runs, {}));
   EXPECT_FALSE(is_in_doubt("other", runs, {}));
   NightReport before = quiet_night(21);
-  before.doubts = {{"kill-prod", 5, "unknown"}};
+  before.doubts = {{"kill-prod", 5, Verdict::unknown}};
   EXPECT_FALSE(is_in_doubt("kill-prod", runs, {before}));
   runs.push_back(kill_run(22, 41));
   EXPECT_FALSE(is_in_doubt("kill-prod", runs, {}));
@@ -249,7 +249,7 @@ TEST(TrendDoubt, TwoSlowestNightsInARowAreLookedIntoOnce) {
 TEST(TrendDoubt, TheVerdictOfExtraRunsHoldsUntilTheChartFindsTheShift) {
   const auto all = slower_since_an_upgrade();
   NightReport night = quiet_night(26);
-  night.doubts = {{"kill-prod", 5, "regression"}};
+  night.doubts = {{"kill-prod", 5, Verdict::fail}};
   const auto after = [&](int day, const NightReport& looked) {
     return trend_of({"home", {all.begin(), all.begin() + day + 1}, {looked}, {}}, utc_of(day))
         .scenarios[0];
@@ -258,7 +258,7 @@ TEST(TrendDoubt, TheVerdictOfExtraRunsHoldsUntilTheChartFindsTheShift) {
   EXPECT_TRUE(after(27, night).is_slower());
   EXPECT_EQ(after(33, night).slower_since_utc, "") << "the chart has it";
   EXPECT_TRUE(after(33, night).is_slower());
-  night.doubts[0].answer = "no-regression";
+  night.doubts[0].answer = Verdict::pass;
   EXPECT_FALSE(after(27, night).is_slower());
 }
 
