@@ -53,6 +53,7 @@ Section open_points(const GateReport& gate) {
     add({Msg::gate_rehearsal_refused, {inner(gate.rehearsal.why)}});
   if (!gate.nodes_without_packages.empty())
     add({Msg::gate_no_packages, {join(gate.nodes_without_packages, ", ")}});
+  if (!gate.unread_parts.empty()) add({Msg::gate_unread, {join(gate.unread_parts, ", ")}});
   if (gate.outcome == Verdict::pass && !gate.plan.changes.empty() && gate.plan.scenarios.empty())
     add(Msg::gate_no_faults);
   return section;

@@ -72,6 +72,18 @@ const Json& Look::items(const ApiLists& api, const std::string& section) {
   return knows(api.check_list(section)) ? api.items(section) : kNone;
 }
 
+std::set<std::string> Look::replicated_places() {
+  std::set<std::string> all;
+  for (const NodeFacts& host : facts.nodes) {
+    Fact<std::set<std::string>> places = ernstfall::replicated_places(host);
+    if (places) all.merge(*places);
+    if (is_unknown(places) && facts.cluster.runs_drbd(host.node) &&
+        !contains(unknown_, &LintPlace::node, host.node))
+      unknown_.push_back({host.node, places.error().what});
+  }
+  return all;
+}
+
 std::string Look::name_of(const Json& node) const {
   return own_node_name(facts.cluster, node);
 }

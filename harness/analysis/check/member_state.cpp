@@ -49,19 +49,26 @@ Argv strangers_of(const DrbdFacts& drbd) {
   return is_clear ? names : Argv();
 }
 
+// What a member's state was made without, by what each could have shown.
+struct Unread {
+  Unknowns details;
+  Unknowns against_promotion;
+  Unknowns against_writes;
+};
+
 // The log may be old, so it only names a holder of a device that is open now.
-void add_holders(const DrbdFacts& drbd, Member& member) {
-  Argv names = drbd.known_lines("holders");
+void add_holders(const DrbdFacts& drbd, Member& member, Unread& unread) {
+  Argv names = unread.against_promotion.take("holders", drbd.lines("holders"));
   const bool is_open = std::ranges::any_of(
       drbd.state->volumes, [](const auto& volume) { return volume.second.is_open == true; });
   if (drbd.is_primary() || (names.empty() && !is_open)) return;
-  if (const std::string logged = drbd.log().held_open_by; names.empty() && !logged.empty())
-    names.push_back(logged);
+  const std::string logged = unread.details.take("log", drbd.log()).held_open_by;
+  if (names.empty() && !logged.empty()) names.push_back(logged);
   member.holders = with_more(member.holders.value_or(Argv()), names);
 }
 
 void add_link(const DrbdFacts& drbd, const std::string& name, const DrbdConnection& seen,
-              Member& member) {
+              const DrbdLog& log, Member& member) {
   using outage::Connection;
   const std::string peer =
       contains(strangers_of(drbd), name) ? name : drbd_peer(drbd.members, drbd.node, name);
@@ -83,7 +90,6 @@ void add_link(const DrbdFacts& drbd, const std::string& name, const DrbdConnecti
           link->unshared_bytes.value_or(0) +
           (static_cast<std::uint64_t>(std::max<std::int64_t>(*volume.out_of_sync_kib, 0)) * 1024);
   }
-  const DrbdLog log = drbd.log();
   if (const auto lost = log.lost_copy_s.find(name); lost != log.lost_copy_s.end())
     link->lost_s = std::min(link->lost_s.value_or(lost->second), lost->second);
 }
@@ -94,7 +100,10 @@ bool has_quorum_option(const Result<DrbdOptions>& options, std::size_t members) 
          });
 }
 
-void add_resource(const DrbdFacts& drbd, Member& member) {
+void add_resource(const DrbdFacts& drbd, Member& member, Unread& unread) {
+  for (const char* section : {"version", "options", "config", "addresses", "name"})
+    unread.against_promotion.take(section, drbd.text(section));
+  const DrbdLog log = unread.details.take("log", drbd.log());
   const DrbdNodeState& state = *drbd.state;
   member.is_primary = member.is_primary || state.role == "Primary";
   if (state.role == "Primary" && !state.suspended.empty() && state.suspended != "no")
@@ -103,7 +112,8 @@ void add_resource(const DrbdFacts& drbd, Member& member) {
     member.disk = std::min(member.disk, disk_of(volume.disk));
     member.has_quorum = member.has_quorum && volume.quorum != false;
   }
-  for (const auto& [name, connection] : state.connections) add_link(drbd, name, connection, member);
+  for (const auto& [name, connection] : state.connections)
+    add_link(drbd, name, connection, log, member);
   const bool uses_quorum = has_quorum_option(drbd.options, drbd.members.size());
   // The file also shows the options of a node that is away.
   const bool lacks_voters =
@@ -117,22 +127,23 @@ void add_resource(const DrbdFacts& drbd, Member& member) {
   member.is_synchronous =
       member.is_synchronous &&
       (protocols.empty() && drbd.config ? drbd.config->values("protocol") : protocols) == Argv{"C"};
-  member.waits_at_boot = member.waits_at_boot || !drbd.known_lines("boot-wait").empty();
+  if (!unread.details.take("boot-wait", drbd.lines("boot-wait")).empty())
+    member.waits_at_boot = true;
   if (const auto generations = drbd.text("generations").and_then(parse_generations))
     std::ranges::copy(*generations, std::back_inserter(member.generations));
 }
 
-std::optional<Mount> mount_at(const NodeFacts& host, const std::string& place) {
+std::optional<Mount> mount_at(const std::vector<Mount>& mounts, const std::string& place) {
   std::optional<Mount> topmost;
-  for (const Mount& mount : mounts_of(host).value_or(std::vector<Mount>()))
+  for (const Mount& mount : mounts)
     if (mount.place == place && mount.type != "autofs") topmost = mount;
   return topmost;
 }
 
-bool is_full(const NodeFacts& host, const std::string& place) {
+bool is_full(const NodeFacts& host, const std::string& place, Unknowns& unknown) {
   const auto has_less_than = [&](const char* section, std::uint64_t least) {
-    const auto all = free_space_of(host, section);
-    const FreeSpace* const space = all ? find_by(*all, &FreeSpace::place, place) : nullptr;
+    const std::vector<FreeSpace> all = unknown.take(section, free_space_of(host, section));
+    const FreeSpace* const space = find_by(all, &FreeSpace::place, place);
     return space != nullptr && space->free < least;
   };
   return has_less_than("space", kFullBelowKib) || has_less_than("inodes", 1);
@@ -144,26 +155,32 @@ std::string place_of(const Cluster& cluster, const std::string& resource) {
   return {};
 }
 
-Volume volume_of(const ClusterFacts& facts, const DrbdFacts& drbd) {
+Volume volume_of(const ClusterFacts& facts, const DrbdFacts& drbd, Unread& unread) {
   const NodeFacts* const host = facts.find(drbd.node);
   const std::string place = place_of(facts.cluster, drbd.resource);
-  if (host == nullptr || !host->text("mounts") || place.empty()) return Volume::unknown;
-  const std::optional<Mount> mount = mount_at(*host, place);
-  if (!mount) return Volume::unmounted;
-  if (mount->has_stopped_writing() || drbd.log().has_aborted_journal) return Volume::failed;
+  if (host == nullptr || place.empty()) return Volume::unknown;
+  Unknowns& unknown = drbd.is_primary() ? unread.against_writes : unread.details;
+  const std::optional<Mount> mount = mount_at(unknown.take("mounts", mounts_of(*host)), place);
+  if (!mount) return host->text("mounts") ? Volume::unmounted : Volume::unknown;
+  if (mount->has_stopped_writing() || unread.details.take("log", drbd.log()).has_aborted_journal)
+    return Volume::failed;
   if (mount->has("ro")) return Volume::read_only;
-  return is_full(*host, place) ? Volume::full : Volume::writable;
+  return is_full(*host, place, unknown) ? Volume::full : Volume::writable;
 }
 
-void add_parts(const Cluster& cluster, const NodeFacts& host, Member& member) {
+void add_parts(const Cluster& cluster, const NodeFacts& host, Member& member, Unread& unread) {
   const auto containers = containers_of(host);
+  const auto stopped_units = host.lines("stopped-service");
+  const bool has_units = cluster.service && !cluster.service->units.empty();
+  if (cluster.serves_from_containers()) unread.details.take("containers", containers);
+  if (has_units) unread.details.take("stopped-service", stopped_units);
   if (cluster.serves_from_containers() && containers) {
     for (const std::string& name : cluster.service->containers->names)
       if (const auto* one = find_by(*containers, &NodeContainer::name, name);
           one == nullptr || !one->is_running)
         member.stopped_parts.push_back(name);
-  } else if (cluster.service && !cluster.service->units.empty() && host.text("stopped-service")) {
-    member.stopped_parts = host.known_lines("stopped-service");
+  } else if (has_units && stopped_units) {
+    member.stopped_parts = *stopped_units;
   } else {
     return;
   }
@@ -172,14 +189,15 @@ void add_parts(const Cluster& cluster, const NodeFacts& host, Member& member) {
 
 std::string kubelet_unit(const ClusterFacts& facts, const std::string& node) {
   const NodeFacts* const host = facts.find(node);
-  const std::string kind = host != nullptr ? host->word("kubernetes").value_or("k3s") : "k3s";
+  const auto told = host != nullptr ? host->word("kubernetes") : Result<std::string>("k3s");
+  const std::string kind = told ? *told : "k3s";
   const bool is_control = facts.cluster.find_node(node)->has_role("control");
   if (kind == "k3s") return is_control ? "k3s.service" : "k3s-agent.service";
   if (kind == "rke2") return is_control ? "rke2-server.service" : "rke2-agent.service";
   return "kubelet.service";
 }
 
-void add_pods(const ClusterFacts& facts, const NodeFacts* host, Member& member) {
+void add_pods(const ClusterFacts& facts, const NodeFacts* host, Member& member, Unread& unread) {
   const K8sFacts* const api = facts.k8s_that_answers();
   if (api == nullptr || !api->check_list("pods") || !api->check_list("nodes")) return;
   member.service = Service::stopped;
@@ -196,14 +214,17 @@ void add_pods(const ClusterFacts& facts, const NodeFacts* host, Member& member) 
   if (!is_ready(*node) || member.is_reached_by_entry == false)
     member.kubelet = outage::Kubelet::not_ready;
   if (is_ready(*node) || host == nullptr) return;
-  if (const auto units = unit_names(*host, "running-units");
-      units && !contains(*units, kubelet_unit(facts, member.node)))
+  unread.details.take("kubernetes", host->word("kubernetes"));
+  const Argv units = unread.details.take("running-units", unit_names(*host, "running-units"));
+  if (host->text("running-units") && !contains(units, kubelet_unit(facts, member.node)))
     member.kubelet = outage::Kubelet::stopped;
 }
 
 std::optional<bool> is_reached(const NodeFacts& entry, const Node& node) {
   std::optional<bool> reached;
-  for (const auto& [address, answers] : pairs_of(entry, "pings"))
+  const Fact<Pairs> pings = pairs_of(entry, "pings");
+  if (!pings) return std::nullopt;
+  for (const auto& [address, answers] : *pings)
     if (contains(node.addresses(), address)) reached = reached == true || answers == "yes";
   return reached;
 }
@@ -211,7 +232,8 @@ std::optional<bool> is_reached(const NodeFacts& entry, const Node& node) {
 // DRBD's own device is only a guess, because LVM or LUKS may lie on it.
 std::string device_of(const ClusterFacts& facts, const DrbdFacts& drbd, const std::string& place) {
   for (const NodeFacts& host : facts.nodes)
-    if (const auto mount = mount_at(host, place)) return mount->device;
+    if (const auto mounts = mounts_of(host))
+      if (const auto mount = mount_at(*mounts, place)) return mount->device;
   const Argv devices = drbd.options ? drbd.options->values("device") : Argv();
   return devices.size() == 1 ? "/dev/drbd" + words_of(devices.front()).back() : "";
 }
@@ -219,8 +241,14 @@ std::string device_of(const ClusterFacts& facts, const DrbdFacts& drbd, const st
 }  // namespace
 }  // namespace member_state
 
-outage::Member member_of(const ClusterFacts& facts, const std::string& node) {
+void add_gaps(const std::string& node, const Unknowns& unknown, outage::Gap::Hides hides,
+              outage::State& state) {
+  for (const std::string& what : unknown.reasons) state.gaps.push_back({node, what, hides});
+}
+
+void add_member(const ClusterFacts& facts, const std::string& node, outage::State& state) {
   using namespace member_state;
+  Unread unread;
   const Cluster& cluster = facts.cluster;
   const auto resources = facts.resources(node);
   const DrbdFacts& first = *resources.front();
@@ -231,28 +259,33 @@ outage::Member member_of(const ClusterFacts& facts, const std::string& node) {
   std::optional<Volume> worst;
   for (const DrbdFacts* drbd : resources) {
     member.presence = std::min(member.presence, presence_of(facts, *drbd));
-    if (drbd->running()) add_resource(*drbd, member);
-    const Volume volume = volume_of(facts, *drbd);
+    if (drbd->running()) add_resource(*drbd, member, unread);
+    const Volume volume = volume_of(facts, *drbd, unread);
     // The advice unmounts the volume anyway.
-    if (drbd->running() && volume <= Volume::unmounted) add_holders(*drbd, member);
+    if (drbd->running() && volume <= Volume::unmounted) add_holders(*drbd, member, unread);
     if (volume != Volume::unknown) worst = std::min(worst.value_or(volume), volume);
   }
   if (!member.is_up()) member = {node, member.has_copy, member.presence};
   if (facts.second_look.locked_out.contains(node))
     member.reached_from = facts.second_look.locked_out.at(node);
   member.volume = worst.value_or(Volume::unknown);
-  for (const char* manager : {"pacemaker", "drbd-reactor"})
-    if (first.is_managed_by(manager)) member.manager = manager;
+  member.manager = unread.against_promotion.take("managers", first.manager());
   member.is_reached_by_entry = is_reached(facts.entry, *cluster.find_node(node));
   if (cluster.serves_from_pods() && !member.is_away())
-    add_pods(facts, host, member);
+    add_pods(facts, host, member, unread);
   else if (host != nullptr)
-    add_parts(cluster, *host, member);
+    add_parts(cluster, *host, member, unread);
   // DRBD 8.4 has no `secondary --force`.
   member.can_be_demoted =
       !first.is_version_8() ||
       (!member.is_suspended && (member.kubelet == outage::Kubelet::fine || !member.is_mounted()));
-  return member;
+  state.members.push_back(member);
+  // The advice already reckons with anything of a member that does not answer.
+  if (member.is_away() || (!member.is_up() && !first.whole)) return;
+  if (member.presence == Presence::unread) unread.against_promotion.take("state", first.state);
+  add_gaps(node, unread.against_promotion, outage::Gap::Hides::promotion, state);
+  add_gaps(node, unread.against_writes, outage::Gap::Hides::writes, state);
+  add_gaps(node, unread.details, outage::Gap::Hides::detail, state);
 }
 
 std::vector<outage::Member> unlisted_members(const ClusterFacts& facts) {
@@ -277,7 +310,8 @@ std::vector<outage::Replica> replicas_of(const ClusterFacts& facts, const std::s
     outage::Replica& one = replicas.emplace_back(
         outage::Replica{node, drbd->resource, place_of(facts.cluster, drbd->resource)});
     one.device = device_of(facts, *drbd, one.mount);
-    const Volume volume = volume_of(facts, *drbd);
+    Unread noted_with_member;
+    const Volume volume = volume_of(facts, *drbd, noted_with_member);
     if (drbd->running()) one.state = *drbd->state;
     one.is_mounted = volume > Volume::unmounted ||
                      (volume == Volume::unknown && !one.mount.empty() && drbd->is_primary());

@@ -39,7 +39,8 @@ std::vector<outage::NewAddress> by_kubernetes(const ClusterFacts& facts, const K
 
 // `on prod { address ipv4 192.0.2.11:7789; }`; empty if the files say it in another way.
 std::string address_in_files(const DrbdFacts& drbd) {
-  const std::string host = drbd.word("name").value_or(drbd.node);
+  const auto own_word = drbd.word("name");
+  const std::string host = own_word ? *own_word : drbd.node;
   for (const DrbdOption& option : drbd.config.value_or(DrbdOptions()).all) {
     const Argv block = words_of(replace_all(option.block(), "\"", ""));
     if (option.key != "address" || block.empty() || block.front() != "on" ||
@@ -53,7 +54,9 @@ std::string address_in_files(const DrbdFacts& drbd) {
 
 std::optional<outage::NewAddress> by_own_word(const DrbdFacts& drbd) {
   const std::string wanted = address_in_files(drbd);
-  Argv own = drbd.known_lines("addresses");
+  // add_member() notes that as a gap.
+  if (!drbd.lines("addresses")) return std::nullopt;
+  Argv own = *drbd.lines("addresses");
   const bool is_connected =
       drbd.state && std::ranges::any_of(drbd.state->connections, [](const auto& one) {
         return one.second.connection == "Connected";

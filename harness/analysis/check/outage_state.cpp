@@ -51,9 +51,12 @@ void add_entry(const ClusterFacts& facts, outage::State& state) {
   if (!facts.service || (!facts.service->page && facts.service->page.error().code != Errc::busy &&
                          state.service_answers != true))
     state.entry_presence = absence_of(facts, state.entry).value_or(Presence::unread);
-  const Argv backends = pluck(facts.entry.known_lines("backends"), [](const std::string& line) {
-    return line.substr(line.rfind(' ') + 1);
-  });
+  Unknowns unknown;
+  const Argv backends =
+      pluck(unknown.take("backends", facts.entry.lines("backends")),
+            [](const std::string& line) { return line.substr(line.rfind(' ') + 1); });
+  unknown.take("pings", facts.entry.text("pings"));
+  if (!facts.entry.is_silent()) add_gaps(state.entry, unknown, outage::Gap::Hides::detail, state);
   Argv named;
   for (const Member& member : state.members)
     for (const std::string& address : facts.cluster.find_node(member.node)->addresses())
@@ -73,7 +76,7 @@ void add_stranded_pods(const ClusterFacts& facts, outage::State& state) {
 
 outage::State state_of(const ClusterFacts& facts) {
   outage::State state;
-  for (const DrbdFacts& drbd : facts.drbd) state.members.push_back(member_of(facts, drbd.node));
+  for (const DrbdFacts& drbd : facts.drbd) add_member(facts, drbd.node, state);
   state.preferred = preferred_primary(facts.cluster);
   state.service_answers = service_answers(facts, state);
   const UsersState users = facts.users();
@@ -84,8 +87,10 @@ outage::State state_of(const ClusterFacts& facts) {
   for (const NodeFacts& host : facts.nodes) {
     if (state.find(host.node) == nullptr && absence_of(facts, host.node))
       state.others_away.push_back(host.node);
-    if (host.node == facts.primary() && !host.known_lines("off-volume").empty())
-      state.service_is_off_volume = true;
+    if (host.node != facts.primary()) continue;
+    Unknowns unknown;
+    state.service_is_off_volume = !unknown.take("off-volume", host.lines("off-volume")).empty();
+    if (facts.cluster.service) add_gaps(host.node, unknown, outage::Gap::Hides::writes, state);
   }
   add_entry(facts, state);
   add_stranded_pods(facts, state);
@@ -135,9 +140,9 @@ Situation situation_of(const ClusterFacts& facts) {
   now.primary = facts.primary();
   now.moved_from = facts.cluster.moved_from;
   const DrbdFacts* const primary = find_by(facts.drbd, &DrbdFacts::node, now.primary);
-  if (primary != nullptr && primary->log().promoted_s)
+  if (primary != nullptr && primary->log() && primary->log()->promoted_s)
     now.primary_since_utc =
-        format_utc(std::chrono::system_clock::from_time_t(*primary->log().promoted_s));
+        format_utc(std::chrono::system_clock::from_time_t(*primary->log()->promoted_s));
   std::vector<outage::Replica> replicas;
   for (const Member& member : now.state.members) {
     if (member.is_unlisted) continue;

@@ -93,6 +93,15 @@ class Look {
   T each(const Result<T>& list) {
     return knows(list) ? *list : T();
   }
+  // For what a rule can do without where a node has no such thing. Only unknown is noted.
+  template <typename T>
+  std::optional<T> unless_unknown(const Fact<T>& fact) {
+    if (!is_unknown(fact)) return *fact.or_none();
+    unknown(fact.error().what);
+    return std::nullopt;
+  }
+  // Where any node has mounted what lies on DRBD. A member that cannot tell is noted.
+  std::set<std::string> replicated_places();
   const Json& items(const ApiLists& api, const std::string& section);
   std::string name_of(const Json& node) const;  // as the cluster file calls a node of Kubernetes
 

@@ -75,6 +75,7 @@ struct GateReport {
   GateRehearsal rehearsal;
   GatePlan plan;
   Argv nodes_without_packages;
+  Argv unread_parts;                           // of the inventory
   std::size_t faults_made = 0;                 // runs of this gate that count
   std::string cost;                            // of the runs that are still to make, in English
   std::optional<ComparisonReport> comparison;  // none: no scenario has runs on both sides

@@ -199,7 +199,7 @@ void draft_time_scale(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   constexpr std::chrono::duration<double> kUsualRoundTrip(1);
   for (const SurveyedNode& one : surveyed) {
     const auto took = [&one](const char* section) {
-      return Nanos(parse_number<std::int64_t>(one.word(section).value_or("")).value_or(0));
+      return Nanos(parse_number<std::int64_t>(join(one.lines_seen(section), "")).value_or(0));
     };
     const double scale = std::ceil(
         std::max(took("survey-ns") / kUsualSurvey, took("round-trip-ns") / kUsualRoundTrip));
@@ -237,7 +237,7 @@ std::vector<std::string> possible_urls(const std::vector<SurveyedNode>& surveyed
   for (const bool with_data : {false, true}) {
     if (!urls.empty()) break;
     for (const SurveyedNode& node : surveyed)
-      for (const std::string& name : node.known_lines("certificate-names"))
+      for (const std::string& name : node.lines_seen("certificate-names"))
         if (may_be_called_by_users(name, host_names) && node.replicated.empty() != with_data)
           add_once(urls, "https://" + name + "/");
   }
@@ -249,9 +249,13 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
   Draft draft;
   draft.cluster.name = choice.name;
   ERNSTFALL_TRY(draft.cluster.nodes, draft_nodes(nodes));
-  for (const SurveyedNode& node : nodes)
-    if (const std::string why = node.text("lacks-root").value_or(""); !why.empty())
-      draft.notes["nodes." + node.node + ".ssh"] = why;
+  for (const SurveyedNode& node : nodes) {
+    if (const auto why = node.text("lacks-root"); why && !why->empty())
+      draft.notes["nodes." + node.node + ".ssh"] = *why;
+    if (const Argv unknown = node.unknown(); !unknown.empty())
+      draft.notes["nodes." + node.node] =
+          "INCOMPLETE: this file was drafted without " + on_one_line(join(unknown, "; "));
+  }
   ERNSTFALL_CHECK(draft_service(surveyed, choice, draft));
   const Route* route = nullptr;
   std::vector<Route> with_wildcards;

@@ -20,7 +20,7 @@ const SurveyedNode* surveyed_with_role(const std::vector<SurveyedNode>& nodes,
 
 // Empty if the node has no Compose, or the container is not of one.
 Argv compose_on(const SurveyedNode& node, const NodeContainer& one) {
-  Argv command = words_of(node.word(one.engine + "-compose").value_or(""));
+  Argv command = words_of(join(node.lines_seen(one.engine + "-compose"), " "));
   if (command.empty() || one.compose_options.empty() || one.compose_folder.empty()) return {};
   command.insert(command.begin(), {"env", "--chdir=" + one.compose_folder});
   command.insert(command.end(), one.compose_options.begin(), one.compose_options.end());
@@ -57,7 +57,7 @@ bool containers_are_the_service(const ServiceConfig& service, const SurveyedNode
   const auto is_own = [&](const std::string& unit) {
     return contains(service.units, unit) && !contains(draft.containers, &NodeContainer::unit, unit);
   };
-  if (std::ranges::any_of(pairs_of(primary, "volume-users"),
+  if (std::ranges::any_of(primary.pairs_seen("volume-users"),
                           [&](const auto& user) { return is_own(user.second); }))
     return false;
   if (service.has_client())
@@ -72,7 +72,7 @@ bool containers_are_the_service(const ServiceConfig& service, const SurveyedNode
 void note_what_standby_needs(const SurveyedNode& standby, Draft& draft) {
   Argv needs;
   for (const NodeContainer& one : draft.containers)
-    if (!contains(known_containers(standby), &NodeContainer::name, one.name))
+    if (!contains(standby.containers_seen(), &NodeContainer::name, one.name))
       add_once(needs, !compose_on(standby, one).empty()
                           ? "the Compose project in " + one.compose_folder
                       : one.unit.empty() ? "a stopped container " + one.name
@@ -88,12 +88,12 @@ void draft_containers(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   const SurveyedNode* primary = surveyed_with_role(nodes, draft.cluster, "drbd-primary");
   const SurveyedNode* standby = surveyed_with_role(nodes, draft.cluster, "drbd-secondary");
   if (primary == nullptr || standby == nullptr) return;
-  std::vector<NodeContainer> holders = known_containers(*primary);
+  std::vector<NodeContainer> holders = primary->containers_seen();
   std::erase_if(holders, [&draft](const NodeContainer& one) { return !holds_volume(one, draft); });
   if (holders.empty()) return;
-  const std::vector<NodeContainer> on_standby = known_containers(*standby);
+  const std::vector<NodeContainer> on_standby = standby->containers_seen();
   // The rest of their projects, such as a proxy, moves too, unless the standby runs its own.
-  for (const NodeContainer& one : known_containers(*primary)) {
+  for (const NodeContainer& one : primary->containers_seen()) {
     const NodeContainer* there = find_by(on_standby, &NodeContainer::name, one.name);
     const bool belongs = !one.compose_options.empty() &&
                          contains(holders, &NodeContainer::compose_options, one.compose_options);

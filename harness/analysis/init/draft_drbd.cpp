@@ -16,7 +16,7 @@ struct DrbdMember {
 
 const DrbdHost* section_of(const SurveyedNode& node, const DrbdMembers& files) {
   for (const DrbdHost& host : files.hosts)
-    if (host.is(node.node, node.known_lines("addresses"))) return &host;
+    if (host.is(node.node, node.lines_seen("addresses"))) return &host;
   return nullptr;
 }
 
@@ -53,7 +53,7 @@ std::vector<std::string> not_asked(const std::vector<SurveyedNode>& nodes,
   std::vector<std::string> missing;
   for (const DrbdHost& host : files.hosts)
     if (std::ranges::none_of(nodes, [&host](const SurveyedNode& node) {
-          return host.is(node.node, node.known_lines("addresses"));
+          return host.is(node.node, node.lines_seen("addresses"));
         }))
       missing.push_back(host.text());
   return missing;
@@ -86,7 +86,7 @@ struct Candidate {
 // What the node cannot tell, as with ZFS, is clear only if it has a single resource.
 bool lies_on(const SurveyedNode& node, const std::string& device, const Replicated& resource) {
   if (node.replicated.size() == 1) return true;
-  return std::ranges::any_of(pairs_of(node, "devices-below"), [&](const auto& below) {
+  return std::ranges::any_of(node.pairs_seen("devices-below"), [&](const auto& below) {
     return below.first == device &&
            std::ranges::any_of(resource.state.volumes,
                                [&](const auto& one) { return one.second.device == below.second; });
@@ -105,7 +105,7 @@ Candidate candidate_of(const DrbdMembers& files, const std::vector<SurveyedNode>
     for (const auto& [number, volume] : member.replicated->state.volumes)
       size_kib += volume.size_kib.value_or(0);
     candidate.size_kib = std::max(candidate.size_kib, size_kib);
-    for (const auto& [device, place] : pairs_of(node, "volumes"))
+    for (const auto& [device, place] : node.pairs_seen("volumes"))
       if (lies_on(node, device, *member.replicated)) add_once(candidate.places, place);
   }
   return candidate;

@@ -32,10 +32,10 @@ std::vector<Backend> backends_to_change(const std::vector<SurveyedNode>& nodes, 
   for (const SurveyedNode& one : nodes) {
     const auto listener = one.listener({443, 80, 8443, 8080});
     if (!listener || one.node == primary.name || one.node == standby.name) continue;
-    for (const auto& [file, address] : pairs_of(one, "backends")) {
+    for (const auto& [file, address] : one.pairs_seen("backends")) {
       const std::vector<std::string> own = primary.addresses();
       if (!contains(own, address)) continue;
-      if (!has(pairs_of(one, "backends"), file, standby.addresses()))
+      if (!has(one.pairs_seen("backends"), file, standby.addresses()))
         found.push_back({one.node, file, listener->unit, address, standby.address});
     }
   }
@@ -64,7 +64,7 @@ class RunbookDraft {
       Volume& volume = volumes_.emplace_back(Volume{view.drbd->resource, view.drbd->mount});
       const std::string unit = mount_unit(volume.mount);
       for (const SurveyedNode& node : nodes) {
-        for (const auto& [device, path] : pairs_of(node, "volumes"))
+        for (const auto& [device, path] : node.pairs_seen("volumes"))
           if (path == volume.mount) volume.device = device;
         const auto started = node.words_after("mounts", unit);
         if (node.node != standby.name || !started) continue;
@@ -217,7 +217,7 @@ void name_nodes_in_kubernetes(Draft& draft) {
 
 void note_other_holders(const SurveyedNode& primary, Draft& draft) {
   Argv holders;
-  for (const std::string& line : primary.known_lines("other-holders"))
+  for (const std::string& line : primary.lines_seen("other-holders"))
     for (const std::string& place : draft.volume_places)
       if (line.starts_with(place + " ")) add_once(holders, line.substr(place.size() + 1));
   if (!holders.empty())
@@ -242,10 +242,11 @@ void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   }
   // Deleting a pod is how Kubernetes wants it restarted.
   for (const SurveyedNode& node : nodes)
-    if (const Argv managers = node.known_lines("managers");
-        !managers.empty() && !cluster.service->pods) {
+    if (const Fact<Argv> managers = node.lines("managers").or_none();
+        managers != Argv() && !cluster.service->pods) {
       draft.notes["runbook.repair"] =
-          "none: " + managers.front() + " may take a restart for a failure; add its own command";
+          fmt::format("none: {} may take a restart for a failure; add its own command",
+                      managers ? managers->front() : "whatever manages " + node.node);
       return;
     }
   if (!cluster.runbook) cluster.runbook.emplace();
@@ -271,6 +272,8 @@ std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Dra
   if (cluster.workloads.empty() && draft.other_units.empty() && draft.containers.empty() &&
       restart_service(cluster).empty())
     unseen.emplace_back("how to start and stop the service that uses the volume");
+  if (is_unknown(find_by(nodes, &SurveyedNode::node, standby->name)->lines("managers")))
+    unseen.emplace_back("whether Pacemaker or drbd-reactor promotes, which these steps would race");
   if (!unseen.empty()) draft.notes["runbook"] = "not seen, so add it: " + join(unseen, ", and ");
   return runbook.make();
 }

@@ -121,6 +121,8 @@ std::string nodes_text(const Draft& draft) {
                              (switched == nodes.end() ? "" : shared_power_text(switched->power));
   std::string text = shared.empty() ? "nodes:\n" : "all_nodes:\n" + shared + "\nnodes:\n";
   for (const Node& node : nodes) {
+    if (const auto lacks = draft.notes.find("nodes." + node.name); lacks != draft.notes.end())
+      text += "  # " + lacks->second + "\n";
     text += node_text(node, ssh);
     if (const auto why = draft.notes.find("nodes." + node.name + ".power");
         why != draft.notes.end())

@@ -65,7 +65,7 @@ void draft_workloads(const std::vector<SurveyedNode>& nodes, Draft& draft) {
 void draft_other_units(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   auto& service = draft.cluster.service;
   for (const SurveyedNode& node : nodes)
-    for (const auto& [place, unit] : pairs_of(node, "volume-users"))
+    for (const auto& [place, unit] : node.pairs_seen("volume-users"))
       if (contains(draft.volume_places, place) && !only_hosts(unit) &&
           !(service && contains(service->units, unit)))
         add_once(draft.other_units, unit);

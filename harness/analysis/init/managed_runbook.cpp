@@ -11,7 +11,7 @@ using std::chrono::minutes;
 Runbook with_reactor(const SurveyedNode& standby, const Cluster& cluster) {
   Runbook runbook;
   for (const Cluster& view : cluster.each_resource())
-    for (const auto& [configuration, resource] : pairs_of(standby, "promoters")) {
+    for (const auto& [configuration, resource] : standby.pairs_seen("promoters")) {
       if (resource != view.drbd->resource) continue;
       runbook.steps.push_back(
           {"have drbd-reactor start " + resource,
@@ -72,9 +72,9 @@ std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, c
   if (cluster.drbd->mount.empty() && cluster.serves_from_pods())
     return managed_by("Kubernetes", with_kubelet("{control}", "{primary}", "{standby}"));
   if (Runbook runbook = with_reactor(surveyed, cluster);
-      contains(surveyed.known_lines("managers"), "drbd-reactor") && !runbook.steps.empty())
+      contains(surveyed.lines_seen("managers"), "drbd-reactor") && !runbook.steps.empty())
     return managed_by("drbd-reactor", std::move(runbook));
-  if (contains(surveyed.known_lines("managers"), "pacemaker"))
+  if (contains(surveyed.lines_seen("managers"), "pacemaker"))
     return managed_by("Pacemaker", with_pacemaker("{standby}"));
   return std::nullopt;
 }

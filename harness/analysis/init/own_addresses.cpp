@@ -30,7 +30,7 @@ std::vector<std::vector<std::string>> own_addresses(const std::vector<SurveyedNo
   for (const SurveyedNode& node : nodes) {
     for (const std::string& address : node.reached()) known.insert(address);
     std::vector<Address>& here = all.emplace_back();
-    for (const std::string& text : node.known_lines("addresses"))
+    for (const std::string& text : node.lines_seen("addresses"))
       here.push_back({text.substr(0, text.find('/')), text});
     std::set<std::string> once;
     for (const Address& address : here) once.insert(address.ip);

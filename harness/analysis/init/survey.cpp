@@ -7,7 +7,7 @@ namespace ernstfall {
 namespace {
 
 Result<DrbdOptions> drbd_files_of(const NodeFacts& node) {
-  return parse_drbd_options(node.text("resources").value_or(""));
+  return node.text("resources").or_none().and_then(parse_drbd_options);
 }
 
 // As the files say, and then what is up besides: a stacked resource, for one.
@@ -31,7 +31,7 @@ bool Listener::for_others() const {
 }
 
 Argv SurveyedNode::reached() const {
-  Argv all = known_lines("reached");
+  Argv all = lines_seen("reached");
   for (const std::string& address : drbd_addresses(drbd_files_of(*this).value_or(DrbdOptions())))
     all.push_back(drbd_host_of(address));
   for (const Json& one : items("nodes"))
@@ -47,7 +47,7 @@ Result<DrbdResources> SurveyedNode::running_resources() const {
 
 std::vector<Listener> SurveyedNode::listeners() const {
   std::vector<Listener> all;
-  for (const std::string& line : known_lines("listeners"))
+  for (const std::string& line : lines_seen("listeners"))
     if (const Argv words = words_of(line); words.size() == 3)
       all.push_back(
           {parse_number<int>(words[0]).value_or(0), words[1] == "-" ? "" : words[1], words[2]});
@@ -62,28 +62,32 @@ std::optional<Listener> SurveyedNode::listener(std::initializer_list<int> ports)
 
 std::optional<Argv> SurveyedNode::words_after(const std::string& section,
                                               const std::string& first) const {
-  for (const std::string& line : known_lines(section))
+  for (const std::string& line : lines_seen(section))
     if (const Argv words = words_of(line); words.front() == first)
       return Argv(words.begin() + 1, words.end());
   return std::nullopt;
 }
 
+Argv SurveyedNode::lines_seen(const std::string& section) const {
+  return Unknowns().take(section, lines(section));
+}
+
+Pairs SurveyedNode::pairs_seen(const std::string& section) const {
+  return Unknowns().take(section, pairs_of(*this, section));
+}
+
+std::vector<NodeContainer> SurveyedNode::containers_seen() const {
+  return Unknowns().take("containers", containers_of(*this));
+}
+
 Argv SurveyedNode::unknown() const {
-  Argv all;
-  const auto note = [&all](const std::string& part, const auto& said) {
-    if (is_unknown(said)) all.push_back(part + ": " + said.error().what);
-  };
-  for (const char* section : {"name", "addresses", "reached", "resources"})
-    note(section, text(section));
-  note("resources", drbd_files_of(*this));
-  note("drbd", running_resources());
-  for (const char* section :
-       {"managers", "volumes", "devices-below", "volume-users", "promoters", "mounts", "needs",
-        "backends", "listeners", "certificate-names", "ingresses", "services", "pods", "claims",
-        "persistent-volumes", "deployments", "statefulsets", "cronjobs", "nodes"})
-    note(section, text(section));
-  note("containers", containers_of(*this));
-  return all;
+  Unknowns all;
+  for (const auto& [section, said] : sections)
+    all.take(section == "events2" ? "drbd" : section, said);
+  all.take("resources", drbd_files_of(*this));
+  all.take("drbd", running_resources());
+  all.take("containers", containers_of(*this));
+  return all.reasons;
 }
 
 std::vector<SurveyedNode> surveyed_nodes(const ClusterFacts& facts) {

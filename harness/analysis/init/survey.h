@@ -35,7 +35,11 @@ struct SurveyedNode : ApiLists {
   std::optional<Listener> listener(std::initializer_list<int> ports) const;
   // The further words of a section's line that begins with `first`.
   std::optional<Argv> words_after(const std::string& section, const std::string& first) const;
-  Argv unknown() const;  // "listeners: ss ended with 1"
+  // These three are empty also where that is unknown, so a draft has to quote unknown().
+  Argv lines_seen(const std::string& section) const;
+  Pairs pairs_seen(const std::string& section) const;
+  std::vector<NodeContainer> containers_seen() const;
+  Argv unknown() const;  // every such section: "listeners: ss ended with 1"
 };
 std::vector<SurveyedNode> surveyed_nodes(const ClusterFacts& facts);
 

@@ -35,10 +35,8 @@ class NodeRows {
       add(Resource::processor, {}, numbers[1], numbers[0]);
     add_capped();
     report_.page_cache =
-        std::max(report_.page_cache, page_cache_time(facts_.text("writeback").value_or("")));
-    const auto pools = thin_pools_of(facts_);
-    note_unread("thin-pools", pools);
-    for (const ThinPool& pool : pools.value_or(std::vector<ThinPool>()))
+        std::max(report_.page_cache, page_cache_time(join(lines("writeback"), "\n")));
+    for (const ThinPool& pool : take("thin-pools", thin_pools_of(facts_)))
       set(add(Resource::thin_pool, pool.name, pool.used_percent, 100), 100, LimitOrigin::size,
           Msg::lim_pool_stops);
     if (cluster_.drbd && node_.has_copy() && !serves) add_standby(cluster_.drbd->line_bits_per_s);
@@ -51,11 +49,12 @@ class NodeRows {
       report_.unread.push_back(labelled(node_.name, labelled(section, said.error().what)));
   }
 
-  Argv lines(const std::string& section) {
-    const auto said = facts_.lines(section);
+  template <typename Value>
+  Value take(const std::string& section, const Result<Value>& said) {
     note_unread(section, said);
-    return said.value_or(Argv());
+    return said ? *said : Value();
   }
+  Argv lines(const std::string& section) { return take(section, facts_.lines(section)); }
 
   std::vector<Counts> counts(const std::string& section, std::size_t wanted) {
     std::vector<Counts> all;

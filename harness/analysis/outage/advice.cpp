@@ -191,6 +191,17 @@ void explain_unread_members(const State& state, Advice& advice) {
   }
 }
 
+void weigh_gaps(const State& state, Advice& advice) {
+  for (const Gap& gap : state.gaps) {
+    if (gap.hides == Gap::Hides::writes && advice.users == Served::yes)
+      advice.users = Served::unknown;
+    if (gap.hides == Gap::Hides::promotion && advice.promotion == Promotion::safe)
+      advice.promotion = Promotion::only_if;
+    if (advice.which != Case::healthy)
+      add_once(advice.reasons, Text(Msg::now_gap, {gap.node, gap.what}));
+  }
+}
+
 }  // namespace
 
 Advice advise(const State& state) {
@@ -202,6 +213,7 @@ Advice advise(const State& state) {
     explain_unread_members(state, advice);
   }
   keep_apart(state, advice);
+  weigh_gaps(state, advice);
   return advice;
 }
 

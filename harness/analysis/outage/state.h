@@ -117,6 +117,15 @@ struct NewAddress {
   bool is_own_word = false;  // the node answers; otherwise Kubernetes says so
 };
 
+// What a node that answers could not tell, so that the state may lack an obstacle.
+struct Gap {
+  // `promotion`: it could have shown that none is safe. `writes`: that users' uploads fail.
+  enum class Hides : std::uint8_t { detail, promotion, writes };
+  std::string node;
+  std::string what;  // "managers: systemctl is not there"
+  Hides hides = Hides::detail;
+};
+
 struct State {
   std::vector<Member> members;
   std::string preferred;                  // the cluster file's Primary
@@ -132,6 +141,7 @@ struct State {
   bool certificate_has_expired = false;
   bool is_out_of_sight = false;  // nothing answers, which this machine's own link would explain
   std::vector<NewAddress> new_addresses{};
+  std::vector<Gap> gaps{};
 
   const Member* find(const std::string& node) const;
   // A connection that another member has to it, or nullptr.

@@ -72,7 +72,7 @@ void copy_drbd(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
   lab.drbd_net = settings(drbd, kNetOptions);
   lab.drbd_disk = settings(drbd, kDiskOptions);
   lab.drbd_nine = programs.drbd_nine && std::ranges::any_of(drbd, [](const DrbdFacts& node) {
-                    return node.version().value_or("").starts_with("9.");
+                    return node.version() && node.version()->starts_with("9.");
                   });
   const std::string quorum = setting(drbd, "quorum");
   const bool has_quorum = !quorum.empty() && quorum != "off";
@@ -209,6 +209,12 @@ Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& d
         Errc::unsupported,
         "cluster {} has no \"drbd\", and a lab can only copy clusters with a pair of replicas",
         cluster.name);
+  // With DRBD's defaults in their place, the copy would fail over in another way.
+  const auto is_unread = [](const DrbdFacts& node) {
+    return is_unknown(node.options) || is_unknown(node.version());
+  };
+  if (!drbd.empty() && std::ranges::all_of(drbd, is_unread))
+    return fail(Errc::unreachable, "no node has told DRBD's version and options; `check` says why");
   Topology lab;
   lab.name = twin_name(cluster);
   lab.twin = TwinOf{cluster.name, versions, {}};

@@ -70,6 +70,7 @@ class Gate {
     if (!installed || report_.check.may_be_tested() == LintOutcome::State::unknown) return {};
     today_ = std::move(*installed);
     report_.nodes_without_packages = nodes_without_packages(today_.inventory(), cluster_);
+    report_.unread_parts = unread_parts(today_.inventory());
     if (tests_.is_only_trial) report_.rehearsal = earlier_rehearsal(past_.runs, today_);
     plan();
     return {};

@@ -30,7 +30,8 @@ Result<Argv> programs_on(const NodeFacts& host) {
   std::erase_if(names, [](const std::string& unit) {
     return starts_with_any(unit, {"systemd-", "user@", "getty@", "serial-getty@", "ernstfall-"});
   });
-  for (const NodeContainer& one : known_containers(host))
+  ERNSTFALL_TRY(const std::vector<NodeContainer> containers, containers_of(host).or_none());
+  for (const NodeContainer& one : containers)
     if (one.is_running) names.push_back(one.name);
   return names;
 }
@@ -64,30 +65,38 @@ bool DrbdFacts::is_down() const {
 }
 
 // "# defined at /etc/drbd.d/r0.res:1"
-std::string DrbdFacts::config_file() const {
+Fact<std::string> DrbdFacts::config_file() const {
   constexpr std::string_view kDefined = "# defined at ";
-  for (const std::string& line : known_lines("config"))
+  ERNSTFALL_TRY(const Argv said, lines("config"));
+  for (const std::string& line : said)
     if (line.starts_with(kDefined)) return line.substr(0, line.rfind(':')).substr(kDefined.size());
-  return text("config") ? "/etc/drbd.conf" : "";
+  return "/etc/drbd.conf";
 }
 
 // "version: 8.4.11 (api:1/proto:86-101)"
-Result<std::string> DrbdFacts::version() const {
+Fact<std::string> DrbdFacts::version() const {
   ERNSTFALL_TRY(const std::string said, word("version"));
   const Argv words = split(said, ' ');
   return words.size() > 1 ? words[1] : "";
 }
 
-// LINSTOR's satellites write their files anew at every change.
-bool DrbdFacts::is_managed_by(std::string_view manager) const {
-  if (manager == "linstor") return config_file().find("/linstor.d/") != std::string::npos;
-  return contains(known_lines("managers"), manager);
+bool DrbdFacts::is_version_8() const {
+  const Fact<std::string> said = version();
+  return said && said->starts_with('8');
 }
 
-DrbdLog DrbdFacts::log() const {
+Fact<std::string> DrbdFacts::manager() const {
+  ERNSTFALL_TRY(const Argv running, lines("managers").or_none());
+  for (const char* name : {"pacemaker", "drbd-reactor"})
+    if (contains(running, name)) return name;
+  return "";
+}
+
+Fact<DrbdLog> DrbdFacts::log() const {
+  ERNSTFALL_TRY(const Argv newest_first, lines("log").or_none());
   DrbdLog found;
   bool was_mounted_later = false;
-  for (const std::string& line : known_lines("log")) {  // the newest first
+  for (const std::string& line : newest_first) {
     const auto has = [&line](const char* words) { return line.find(words) != std::string::npos; };
     const auto at_s = parse_number<std::int64_t>(line.substr(0, line.find('.')));
     if (!found.promoted_s && has("role( Secondary -> Primary )")) found.promoted_s = at_s;
@@ -254,9 +263,9 @@ K8sFacts k8s_facts(NodeFacts said, const Cluster& cluster, const std::string& pr
 }
 
 void add_surveyed_node(ClusterFacts& facts, const SshAccess& ssh, NodeFacts said) {
-  const Argv name = said.known_lines("name");
+  const Fact<Argv> name = said.lines("name");
   Node& node = facts.cluster.nodes.emplace_back();
-  node.name = said.node = name.empty() ? ssh.host : name.front();
+  node.name = said.node = name && !name->empty() ? name->front() : ssh.host;
   node.ssh = ssh;
   facts.nodes.push_back(std::move(said));
 }

@@ -41,12 +41,12 @@ struct DrbdFacts : NodeFacts {
   Result<DrbdNodeState> running() const;  // the state, or an error if the resource is down
   bool is_down() const;
   bool is_primary() const { return state && state->role == "Primary"; }
-  std::string config_file() const;      // "/etc/drbd.d/r0.res"; empty: not known
-  Result<std::string> version() const;  // "8.4.11"
-  bool is_version_8() const { return version().value_or("").starts_with('8'); }
-  bool is_managed_by(std::string_view manager) const;  // linstor, pacemaker or drbd-reactor
-  DrbdLog log() const;          // empty for a user who may not read the journal
-  Argv unlisted_peers() const;  // its connections to nodes that are not among `members`
+  Fact<std::string> config_file() const;  // "/etc/drbd.d/r0.res"
+  Fact<std::string> version() const;      // "8.4.11"
+  bool is_version_8() const;              // false also if version() is unknown
+  Fact<std::string> manager() const;      // "pacemaker" or "drbd-reactor"; empty: neither
+  Fact<DrbdLog> log() const;              // empty for a user who may not read the journal
+  Argv unlisted_peers() const;            // its connections to nodes that are not among `members`
 };
 
 // The API of Kubernetes, as one node sees it; k8s.sh has its sections.

@@ -39,7 +39,11 @@ Argv compose_options_in(const Json& labels, const std::string& engine) {
   return options;
 }
 
-NodeContainer container_in(const Json& said, const std::string& engine, const NodeFacts& host) {
+Result<NodeContainer> container_in(const Json& said, const std::string& engine,
+                                   const NodeFacts& host) {
+  ERNSTFALL_TRY(const Argv places, host.lines(engine + "-places").or_none());
+  ERNSTFALL_TRY(const Argv boot, host.lines(engine + "-boot").or_none());
+  ERNSTFALL_TRY(const Argv lost_folders, host.lines(engine + "-lost-folders").or_none());
   NodeContainer one{engine, split(text_of(said, "Name"), '/').back(),
                     json_at(said, {"State", "Running"}) == true,
                     json_text_at(said, {"HostConfig", "RestartPolicy", "Name"})};
@@ -47,17 +51,16 @@ NodeContainer container_in(const Json& said, const std::string& engine, const No
     // A monitor that mounts the whole node does not need the volume.
     if (const std::string source = text_of(mount, "Source"); source.size() > 1)
       one.sources.push_back(source);
-  for (const std::string& line : host.known_lines(engine + "-places"))
+  for (const std::string& line : places)
     if (const std::size_t end = line.find(" /");
         end != std::string::npos && contains(one.sources, line.substr(end + 1)))
       one.places.push_back(line.substr(0, end));
-  one.boot_conditions = words_of(join(host.known_lines(engine + "-boot"), " "));
+  one.boot_conditions = words_of(join(boot, " "));
   const Json& labels = json_at(said, {"Config", "Labels"});
   one.compose_options = compose_options_in(labels, engine);
   one.compose_folder = text_of(labels, "com.docker.compose.project.working_dir");
   // Portainer's folder exists only in its own container, so Compose cannot be called on the node.
-  if (contains(host.known_lines(engine + "-lost-folders"), one.compose_folder))
-    one.compose_folder.clear();
+  if (contains(lost_folders, one.compose_folder)) one.compose_folder.clear();
   one.compose_service = text_of(labels, "com.docker.compose.service");
   if (one.compose_options.empty()) one.unit = text_of(labels, "PODMAN_SYSTEMD_UNIT");
   return one;
@@ -83,7 +86,7 @@ bool NodeContainer::starts_without(const std::string& mount) const {
          });
 }
 
-Result<std::vector<NodeContainer>> containers_of(const NodeFacts& host) {
+Fact<std::vector<NodeContainer>> containers_of(const NodeFacts& host) {
   Result<std::vector<NodeContainer>> all =
       fail(Errc::unsupported, "neither Docker nor Podman runs here");
   for (const std::string engine : {"docker", "podman"}) {
@@ -94,17 +97,16 @@ Result<std::vector<NodeContainer>> containers_of(const NodeFacts& host) {
     try {
       for (Json list; !(lists >> std::ws).eof();) {
         lists >> list;
-        for (const Json& said : list) all->push_back(container_in(said, engine, host));
+        for (const Json& said : list) {
+          ERNSTFALL_TRY(NodeContainer one, container_in(said, engine, host));
+          all->push_back(std::move(one));
+        }
       }
     } catch (const Json::exception&) {
       return fail(Errc::protocol, "{} does not describe its containers in JSON", engine);
     }
   }
   return all;
-}
-
-std::vector<NodeContainer> known_containers(const NodeFacts& host) {
-  return containers_of(host).value_or(std::vector<NodeContainer>());
 }
 
 }  // namespace ernstfall

@@ -24,7 +24,6 @@ struct NodeContainer {
 };
 
 // From the sections of engines.sh. Errc::unsupported: the node has neither engine.
-Result<std::vector<NodeContainer>> containers_of(const NodeFacts& host);
-std::vector<NodeContainer> known_containers(const NodeFacts& host);
+Fact<std::vector<NodeContainer>> containers_of(const NodeFacts& host);
 
 }  // namespace ernstfall

@@ -75,7 +75,7 @@ std::optional<Mount> parse_mount(const std::string& line) {
                split(words.size() > 3 ? words[3] : "defaults", ',')};
 }
 
-Result<std::vector<Mount>> mounts_of(const NodeFacts& host) {
+Fact<std::vector<Mount>> mounts_of(const NodeFacts& host) {
   ERNSTFALL_TRY(const Argv lines, host.lines("mounts"));
   std::vector<Mount> mounts;
   for (const std::string& line : lines)
@@ -88,21 +88,23 @@ std::optional<bool> lies_on_drbd(const NodeFacts& host, const Mount& mount) {
   const std::string source = is_zfs ? mount.device.substr(0, mount.device.find('/')) : mount.device;
   if (!is_zfs && !starts_with_any(source, {"/dev/", "UUID=", "LABEL=", "PARTUUID=", "PARTLABEL="}))
     return false;
-  for (const auto& [answer, device] : pairs_of(host, "on-drbd"))
-    if (device == source) return answer == "yes";
+  if (const Fact<Pairs> answers = pairs_of(host, "on-drbd"))
+    for (const auto& [answer, device] : *answers)
+      if (device == source) return answer == "yes";
   return std::nullopt;
 }
 
-std::set<std::string> replicated_places(const ClusterFacts& facts) {
+Fact<std::set<std::string>> replicated_places(const NodeFacts& host) {
+  ERNSTFALL_TRY(const std::vector<Mount> mounts, mounts_of(host));
+  ERNSTFALL_CHECK(host.text("on-drbd"));
   std::set<std::string> places;
-  for (const NodeFacts& host : facts.nodes)
-    for (const Mount& mount : mounts_of(host).value_or(std::vector<Mount>()))
-      if (lies_on_drbd(host, mount) == true) places.insert(mount.place);
+  for (const Mount& mount : mounts)
+    if (lies_on_drbd(host, mount) == true) places.insert(mount.place);
   return places;
 }
 
 // "Filesystem blocks used free 97% place"
-Result<std::vector<FreeSpace>> free_space_of(const NodeFacts& host, const std::string& section) {
+Fact<std::vector<FreeSpace>> free_space_of(const NodeFacts& host, const std::string& section) {
   ERNSTFALL_TRY(const Argv lines, host.lines(section));
   ERNSTFALL_TRY(std::vector<Mount> topmost_first, mounts_of(host));
   std::ranges::reverse(topmost_first);
@@ -123,7 +125,7 @@ Result<std::vector<FreeSpace>> free_space_of(const NodeFacts& host, const std::s
 
 // "vg0-pool-tpool: 0 98304 thin-pool 1 115/1024 720/768 - rw ...": metadata, then data. A pool that
 // has failed says so instead.
-Result<std::vector<ThinPool>> thin_pools_of(const NodeFacts& host) {
+Fact<std::vector<ThinPool>> thin_pools_of(const NodeFacts& host) {
   ERNSTFALL_TRY(const Argv lines, host.lines("thin-pools"));
   std::vector<ThinPool> pools;
   for (const std::string& line : lines) {
@@ -139,7 +141,7 @@ Result<std::vector<ThinPool>> thin_pools_of(const NodeFacts& host) {
 }
 
 // "1766741820.123456789"; a `date` that does not know %N prints the seconds all the same.
-Result<double> clock_s_of(const NodeFacts& host) {
+Fact<double> clock_s_of(const NodeFacts& host) {
   constexpr double kYear10000 = 253'402'300'800;
   ERNSTFALL_TRY(const std::string text, host.word("clock"));
   char* end = nullptr;
@@ -149,7 +151,7 @@ Result<double> clock_s_of(const NodeFacts& host) {
 }
 
 // "client-kubelet.crt Mar 12 15:13:47 2035 GMT"
-Result<Expiries> expiries_of(const NodeFacts& host, const std::string& section) {
+Fact<Expiries> expiries_of(const NodeFacts& host, const std::string& section) {
   ERNSTFALL_TRY(const Argv lines, host.lines(section));
   ERNSTFALL_TRY(const double now_s, clock_s_of(host));
   Expiries expiries;
@@ -162,7 +164,7 @@ Result<Expiries> expiries_of(const NodeFacts& host, const std::string& section) 
   return expiries;
 }
 
-Result<std::string> backup_age_of(const NodeFacts& host, const std::string& section) {
+Fact<std::string> backup_age_of(const NodeFacts& host, const std::string& section) {
   ERNSTFALL_TRY(const std::string made, host.word(section));
   ERNSTFALL_TRY(const double now_s, clock_s_of(host));
   if (made == "no etcd") return fail(Errc::unsupported, "there is no etcd here");
@@ -188,26 +190,24 @@ std::optional<RunLock> run_lock_in(const ClusterFacts& facts) {
   return longest;
 }
 
-Result<Argv> unit_names(const NodeFacts& host, const std::string& section) {
+Fact<Argv> unit_names(const NodeFacts& host, const std::string& section) {
   ERNSTFALL_TRY(const Argv lines, host.lines(section));
   return pluck(lines, [](const std::string& line) { return line.substr(0, line.find(' ')); });
 }
 
-Pairs pairs_of(const NodeFacts& host, const std::string& section) {
+Fact<Pairs> pairs_of(const NodeFacts& host, const std::string& section) {
+  ERNSTFALL_TRY(const Argv lines, host.lines(section));
   Pairs all;
-  for (const std::string& line : host.known_lines(section))
+  for (const std::string& line : lines)
     if (const Argv words = words_of(line); words.size() == 2) all.emplace_back(words[0], words[1]);
   return all;
 }
 
-std::string ha_unit_state(const NodeFacts& host, std::string_view unit) {
-  for (const auto& [name, state] : pairs_of(host, "ha-units"))
+Fact<std::string> ha_unit_state(const NodeFacts& host, std::string_view unit) {
+  ERNSTFALL_TRY(const Pairs units, pairs_of(host, "ha-units"));
+  for (const auto& [name, state] : units)
     if (name == unit) return state;
-  return {};
-}
-
-bool has_flush_proxy(const NodeFacts& host) {
-  return !ha_unit_state(host, "flush-proxy.service").empty();
+  return "";
 }
 
 }  // namespace ernstfall

@@ -34,17 +34,30 @@ InventoryGroup entries_in(const Argv& lines) {
   return group;
 }
 
+// Only the names, because the words of an error may differ from one look to the next.
+void add_unknown(Inventory& inventory, const std::string& group, const Unknowns& unknown) {
+  for (const std::string& reason : unknown.reasons)
+    add_entry(inventory[group], split(reason, ':').front(), "unknown");
+}
+
 void add_node_inventory(Inventory& inventory, const NodeFacts& node) {
-  inventory["package@" + node.node] = entries_in(node.known_lines("packages"));
-  inventory["program@" + node.node] = entries_in(node.known_lines("programs"));
-  const std::string salt = node.word("machine-id").value_or("");
-  for (const std::string& line : node.known_lines("setting-hashes"))
-    if (const std::size_t path = line.find(" /"); path != std::string::npos)
+  Unknowns unknown;
+  const auto lines = [&](const char* section) {
+    return unknown.take(section, node.lines(section));
+  };
+  inventory["package@" + node.node] = entries_in(lines("packages"));
+  inventory["program@" + node.node] = entries_in(lines("programs"));
+  const std::string salt = join(lines("machine-id"), "\n");
+  // Without their salt, the hashes would confirm a guess at a password.
+  const bool has_salt = !is_unknown(node.text("machine-id"));
+  for (const std::string& line : lines("setting-hashes"))
+    if (const std::size_t path = line.find(" /"); has_salt && path != std::string::npos)
       add_entry(inventory["file@" + node.node], line.substr(path + 1),
                 short_hash(salt, line.substr(0, path)));
   // Without their node, because a failover moves them.
-  for (const auto& [name, image] : entries_in(node.known_lines("container-images")))
+  for (const auto& [name, image] : entries_in(lines("container-images")))
     add_entry(inventory["container"], split(name, '/').back(), image);
+  add_unknown(inventory, "unread@" + node.node, unknown);
 }
 
 // Pods without a lasting owner come and go by themselves.
@@ -119,6 +132,10 @@ Inventory inventory_of(const ClusterFacts& state, const NodeFacts* lists) {
     const ApiLists api(*lists);
     add_images(inventory["image"], state.cluster, api);
     add_workloads(inventory["kubernetes"], api);
+    Unknowns unknown;
+    for (const char* list : {"pods", "deployments", "statefulsets", "config-maps", "namespaces"})
+      unknown.take(list, api.text(list));
+    add_unknown(inventory, "unread@kubernetes", unknown);
   }
   std::erase_if(inventory, [](const auto& group) { return group.second.empty(); });
   return inventory;
@@ -127,6 +144,15 @@ Inventory inventory_of(const ClusterFacts& state, const NodeFacts* lists) {
 Argv nodes_without_packages(const Inventory& inventory, const Cluster& cluster) {
   return where(pluck(cluster.nodes, &Node::name),
                [&](const std::string& node) { return !inventory.contains("package@" + node); });
+}
+
+Argv unread_parts(const Inventory& inventory) {
+  constexpr std::string_view kUnread = "unread";
+  Argv parts;
+  for (const auto& [group, entries] : inventory)
+    for (const auto& [name, value] : entries)
+      if (group.starts_with(kUnread)) parts.push_back(name + group.substr(kUnread.size()));
+  return parts;
 }
 
 std::string inventory_text(const Inventory& inventory) {
@@ -142,7 +168,8 @@ Inventory parse_inventory(const std::string& text) {
   const NodeFacts groups = groups_in(text);
   Inventory inventory;
   for (const auto& section : groups.sections)
-    inventory[section.first] = entries_in(groups.known_lines(section.first));
+    if (const Fact<Argv> lines = groups.lines(section.first))
+      inventory[section.first] = entries_in(*lines);
   return inventory;
 }
 
@@ -150,7 +177,7 @@ std::map<std::string, std::string> inventory_digests(const std::string& text) {
   std::map<std::string, std::string> digests;
   const NodeFacts groups = groups_in(text);
   for (const auto& [group, lines] : groups.sections)
-    digests[group] = short_hash("", trim(lines.value_or("")));
+    if (lines) digests[group] = short_hash("", trim(*lines));
   return digests;
 }
 

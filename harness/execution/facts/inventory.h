@@ -9,7 +9,8 @@
 namespace ernstfall {
 
 // Group -> name -> value: "package@prod" -> "libc6:amd64" -> "2.36-9". The other groups are
-// "file@NODE", "program@NODE", "container", "image" and "kubernetes".
+// "file@NODE", "program@NODE", "container", "image" and "kubernetes". "unread@NODE" names the
+// sections that are unknown, so that they do not pass for empty ones.
 using Inventory = std::map<std::string, std::map<std::string, std::string>>;
 
 inline constexpr const char* kInventoryFile = "inventory.txt";
@@ -20,6 +21,8 @@ bool is_inventory_section(const std::string& section);
 Inventory inventory_of(const ClusterFacts& state, const NodeFacts* lists);
 // The nodes whose package manager we do not know.
 Argv nodes_without_packages(const Inventory& inventory, const Cluster& cluster);
+// "programs@prod", "pods@kubernetes": a change to these would go unnoticed.
+Argv unread_parts(const Inventory& inventory);
 
 // "== GROUP", and below it a line for each name, with a tab before its value.
 std::string inventory_text(const Inventory& inventory);

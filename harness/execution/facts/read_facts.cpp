@@ -275,7 +275,8 @@ Result<Argv> read_changed_files(const NodeSet& nodes, const DrbdFacts& member,
                                 const std::stop_token& stop) {
   // Without the time of the split, the newest files of all have to do.
   std::int64_t since_s = 0;
-  for (const auto& [peer, lost_s] : member.log().lost_copy_s) since_s = std::max(since_s, lost_s);
+  if (const Fact<DrbdLog> log = member.log())
+    for (const auto& [peer, lost_s] : log->lost_copy_s) since_s = std::max(since_s, lost_s);
   const Argv args{nodes.cluster().drbd.value().mount, std::to_string(since_s)};
   const Deadline deadline = Deadline::after(fact_reader::kAskChangesMax);
   return ask_node(nodes, member.node, embedded::changed_files_sh, args, deadline, stop)

@@ -75,7 +75,7 @@ void complete_path(UserPath& path, const NodeSet& nodes, const std::stop_token& 
            is_at_or_below(cluster.drbd->mount, folder);
   });
   for (std::size_t i = 0; i < asked.size(); ++i) {
-    note_missing_folders(path, cluster, asked[i], missing[i].value_or(on_volume));
+    note_missing_folders(path, cluster, asked[i], missing[i] ? *missing[i] : on_volume);
     if (!missing[i]) path.unread.push_back("folders@" + asked[i]);
   }
 }

@@ -61,7 +61,9 @@ std::optional<NodeSight> sight_in(const NodeFacts& said, std::size_t number,
                                   const UserRequest& asked) {
   // The codes of curl(1) for a connection that was refused, cut or left waiting.
   constexpr std::array kNoAnswer{7, 18, 28, 35, 52, 55, 56};
-  Argv lines = split(said.text(std::to_string(number)).value_or(""), '\n');
+  const Fact<std::string> answer = said.text(std::to_string(number));
+  if (!answer) return std::nullopt;
+  Argv lines = split(*answer, '\n');
   std::erase_if(lines, [](const std::string& line) { return !line.starts_with('|'); });
   for (std::string& line : lines) line.erase(0, 1);
   const Argv last = lines.empty() ? Argv() : words_of(lines.back());
@@ -173,8 +175,9 @@ class Looker {
     for (const NodeFacts& said : in_parallel(peers_, [&](const std::string& peer) {
            return call(peer, "echo '== greeted'\n" + calls + "wait", takes);
          }))
-      for (const std::string& name : said.known_lines("greeted"))
-        if (contains(look_.silent, name)) look_.locked_out.emplace(name, said.node);
+      if (const Fact<Argv> greeted = said.lines("greeted"))
+        for (const std::string& name : *greeted)
+          if (contains(look_.silent, name)) look_.locked_out.emplace(name, said.node);
     // A node that greets this machine too is not locked, but hangs.
     std::erase_if(look_.locked_out, [&](const auto& one) {
       return nodes_.remote(one.first)->knock(Deadline::after(takes), stop_) == SignOfLife::greeting;

@@ -137,10 +137,11 @@ class PodPath {
               json_at(node, {"metadata", "labels"}).contains("node-role.kubernetes.io/etcd")};
       is_recent = is_recent || kubelet_version(node) >= "v1.32";
     }
-    const Nanos grace = parse_duration(api_.word("node-grace").value_or(""))
+    const Nanos grace = api_.word("node-grace")
+                            .and_then(parse_duration)
                             .value_or(std::chrono::seconds(is_recent ? 50 : 40));
     path_.node_grace_ms = duration_value(grace).ms;
-    parse_number(api_.word("kubectl-ms").value_or(""), path_.kubectl_ms);
+    if (const auto took_ms = api_.word("kubectl-ms")) parse_number(*took_ms, path_.kubectl_ms);
     for (const OwnedPod& one : pods_)
       if (opens_web_port(one.pod) && path_.kubernetes.contains(node_of(one)))
         path_.kubernetes[node_of(one)].takes_users = true;
@@ -313,6 +314,10 @@ Result<UserPath> path_through_pods(const Cluster& cluster, const ApiLists& api,
        {"statefulsets", "config-maps", "secret-names", "namespaces", "quotas", "service-accounts",
         "priority-classes", "validating-webhooks", "mutating-webhooks"})
     if (!api.text(section)) path.unread.emplace_back(section);
+  // A cluster may well have none of these.
+  for (const char* section : {"node-grace", "kubectl-ms", "cronjobs", "ingress-classes", "gateways",
+                              "http-routes", "traefik-routes", "traefik-2-routes"})
+    if (is_unknown(api.text(section))) path.unread.emplace_back(section);
   return path;
 }
 

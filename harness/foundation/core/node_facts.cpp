@@ -41,7 +41,7 @@ bool NodeFacts::has(const std::string& section) const {
   return said || is_unknown(said);
 }
 
-Result<std::string> NodeFacts::text(const std::string& section) const {
+Fact<std::string> NodeFacts::text(const std::string& section) const {
   if (const auto found = sections.find(section); found != sections.end()) return found->second;
   ERNSTFALL_CHECK(whole);
   return fail(Errc::unsupported, "there is no {} here", section);
@@ -52,7 +52,7 @@ Result<std::string> NodeFacts::word(const std::string& section) const {
   return std::string(trim(said));
 }
 
-Result<Argv> NodeFacts::lines(const std::string& section) const {
+Fact<Argv> NodeFacts::lines(const std::string& section) const {
   ERNSTFALL_TRY(const std::string said, text(section));
   Argv all;
   for (const std::string& line : split(said, '\n'))

@@ -4,10 +4,44 @@
 
 #include <map>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
+
+// False for a value, and for what a node does not have.
+template <typename T>
+bool is_unknown(const Result<T>& fact) {
+  return !fact && fact.error().code != Errc::unsupported;
+}
+
+// What a node has said of one thing. Errc::unsupported: the node has no such thing, so that there is
+// nothing to judge. Every other error: it is not known.
+template <typename T>
+struct Fact : Result<T> {
+  using Result<T>::Result;
+  Fact(Result<T> said)
+      : Result<T>(std::move(said)) {}  // NOLINT: it only takes a way of reading away
+
+  // Empty where the node has no such thing. What is unknown stays so.
+  Fact or_none() const { return is_unknown(*this) || this->has_value() ? *this : Fact(T()); }
+  // Unknown would pass for that value. Return the error, or use Unknowns or a rule's Look.
+  template <typename Value>
+  T value_or(Value&&) const = delete;
+};
+
+// For a judgement that goes on without a fact, and then says what it did not know.
+struct Unknowns {
+  Argv reasons;  // "managers: systemctl is not there"
+
+  // Empty where the node has no such thing, and where that is unknown, which is noted.
+  template <typename T>
+  T take(std::string_view what, const Result<T>& fact) {
+    if (is_unknown(fact)) add_once(reasons, fmt::format("{}: {}", what, fact.error().what));
+    return fact ? *fact : T();
+  }
+};
 
 struct NodeFacts {
   std::string node;  // from which they were seen
@@ -27,18 +61,11 @@ struct NodeFacts {
   bool is_silent() const { return !whole && !was_hurried; }
 
   bool has(const std::string& section) const;  // or may have, if that is unknown
-  // Errc::unsupported: the node has no such thing, so that there is nothing to judge. Every other
-  // error: it is not known.
-  Result<std::string> text(const std::string& section) const;
+  Fact<std::string> text(const std::string& section) const;
   Result<std::string> word(const std::string& section) const;  // without white space around it
-  Result<Argv> lines(const std::string& section) const;        // none is empty
-  Argv known_lines(const std::string& section) const { return lines(section).value_or(Argv()); }
+  Fact<Argv> lines(const std::string& section) const;          // none is empty
+  // Only for a run's fingerprint, which is not whole if a section is unknown.
+  Argv known_lines(const std::string& section) const { return Unknowns().take({}, lines(section)); }
 };
-
-// False for a value, and for what a node does not have.
-template <typename T>
-bool is_unknown(const Result<T>& fact) {
-  return !fact && fact.error().code != Errc::unsupported;
-}
 
 }  // namespace ernstfall

@@ -111,5 +111,6 @@ MESSAGE(roll_put_k3s, "First put the program of K3s {0} there as {1}.new, and ma
         "Zuerst das Programm von K3s {0} dort als {1}.new ablegen und ausführbar machen.")
 MESSAGE(roll_not_k3s, "Follow the steps of your distribution.",
         "Den Schritten der eigenen Distribution folgen.")
+MESSAGE(roll_unknown, "There are no commands for this node, because this is unknown: {0}.", "Für diesen Knoten gibt es keine Befehle, weil dies unbekannt ist: {0}.")
 MESSAGE(roll_back_kubernetes, "An agent only needs its former program. A server also needs the backup of its datastore, and no agent may be newer than it.",
         "Ein Agent braucht nur sein früheres Programm. Ein Server braucht auch das Backup seines Datastores, und kein Agent darf neuer sein als er.")

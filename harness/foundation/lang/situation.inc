@@ -40,6 +40,7 @@ MESSAGE(now_lost_address, "DRBD on {0} is set up for the address {2}, but that n
 MESSAGE(now_held_open, "The DRBD device on {0} is held open by {2}, so DRBD refuses to promote {1}.", "Das DRBD-Gerät auf {0} wird von {2} offen gehalten; deshalb lehnt DRBD es ab, {1} hochzustufen.")
 MESSAGE(now_unknown_holder, "something that `check` cannot see", "etwas, das `check` nicht sieht")
 MESSAGE(now_unread, "DRBD's state on {0} cannot be read.", "Der Zustand von DRBD auf {0} lässt sich nicht lesen.")
+MESSAGE(now_gap, "{0} could not tell this, so look yourself: {1}.", "{0} konnte dies nicht angeben; sehen Sie selbst nach: {1}.")
 MESSAGE(now_entry_down, "Users arrive at {0}, so no failover helps them without it.", "Die Nutzer kommen auf {0} an; ohne ihn hilft ihnen kein Failover.")
 MESSAGE(now_serves_unseen, "The service answers although {0} does not, so leave that node running.", "Der Dienst antwortet, obwohl {0} es nicht tut; lassen Sie diesen Knoten also laufen.")
 MESSAGE(now_drbd_down, "DRBD is not up on {0}.", "DRBD ist auf {0} nicht gestartet.")

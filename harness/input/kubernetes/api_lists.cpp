@@ -28,8 +28,10 @@ Status ApiLists::check_list(const std::string& section) const {
 }
 
 const nlohmann::json& ApiLists::items(const std::string& section) const {
-  if (!parsed_.contains(section))
-    parsed_[section] = nlohmann::json::parse(text(section).value_or(""), nullptr, false);
+  if (!parsed_.contains(section)) {
+    const Fact<std::string> list = text(section);
+    parsed_[section] = list ? nlohmann::json::parse(*list, nullptr, false) : nlohmann::json();
+  }
   return json_at(parsed_.at(section), {"items"});
 }
 

@@ -14,6 +14,7 @@ holds() { # SENTENCE
   read -r a b c _ < <(grep -owE 'prod|mirror|load' <<<"$1" | xargs)
   case $1 in
     'Try an upload first.'* | 'Choose the side'* | 'Find out which node'* | 'Try the service from'*) ;;
+    *' could not tell this, '*) ;; # it claims nothing of the machines
     *' still counts '*) are_connected "$a" "$b" && ! are_connected "$b" "$a" ;;
     *' is switched off.' | *'its power control says'*) [ "${condition[$a]}" = off ] ;;
     *' does not answer.' | *' may still run and write: '*) is_silent "$a" ;;

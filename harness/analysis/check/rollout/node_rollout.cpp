@@ -24,7 +24,8 @@ class Reboots {
           sentences(rollout_.summary, {Msg::roll_unrecognised, {path_.unrecognised}});
     for (const std::string& node : nodes) {
       rollout_.stages.push_back({{Msg::roll_reboot, {node}}, {}, cost_of(node)});
-      if (node == path_.primary && manager().empty())
+      if (node == path_.primary && !manager()) continue;
+      if (node == path_.primary && manager()->empty())
         reboot_primary();
       else
         reboot(node);
@@ -51,17 +52,17 @@ class Reboots {
     return contains(path_.standbys, node) ? 0 : 1;
   }
 
-  std::string manager() const {
+  Fact<std::string> manager() const {
     const DrbdFacts* drbd = find_by(facts_.drbd, &DrbdFacts::node, path_.primary);
-    for (const char* name : {"pacemaker", "drbd-reactor"})
-      if (drbd != nullptr && drbd->is_managed_by(name)) return name;
-    return {};
+    return drbd != nullptr ? drbd->manager() : Fact<std::string>();
   }
 
   Text cost_of(const std::string& node) const {
+    if (node == path_.primary && !manager())
+      return {Msg::roll_unknown, {"managers: " + manager().error().what}};
     if (node == path_.primary)
-      return manager().empty() ? Text(Msg::roll_cost_primary)
-                               : Text(Msg::roll_cost_moves, {manager()});
+      return manager()->empty() ? Text(Msg::roll_cost_primary)
+                                : Text(Msg::roll_cost_moves, {*manager()});
     if (const auto alone = needs_on(node, true); !alone.empty())
       return {Msg::roll_cost_outage, {alone}};
     const auto shared = needs_on(node, false);
@@ -125,9 +126,10 @@ class Reboots {
 };
 
 // "k3s.service" or "k3s-agent.service"; empty for any other Kubernetes.
-std::string k3s_unit_on(const ClusterFacts& facts, const std::string& node) {
+std::string k3s_unit_on(const ClusterFacts& facts, const std::string& node, Unknowns& unknown) {
   if (const NodeFacts* host = facts.find(node))
-    for (const std::string& unit : unit_names(*host, "running-units").value_or(Argv()))
+    for (const std::string& unit :
+         unknown.take("running-units", unit_names(*host, "running-units")))
       if (unit == "k3s.service" || unit == "k3s-agent.service") return unit;
   return {};
 }
@@ -147,11 +149,13 @@ Rollout kubernetes_rollout(const ClusterFacts& facts, const K8sFacts& api) {
   Procedure back{Msg::roll_back, {}, Msg::roll_back_kubernetes};
   for (const Json& object : nodes) {
     const std::string node = own_node_name(facts.cluster, object);
-    const std::string unit = k3s_unit_on(facts, node);
+    Unknowns unknown;
+    const std::string unit = k3s_unit_on(facts, node, unknown);
     Procedure& stage = rollout.stages.emplace_back(Procedure{{Msg::roll_upgrade_node, {node}}});
     stage.note = sentences(
         is_control_node(object) ? Msg::roll_cost_server : Msg::roll_cost_agent,
         unit.empty() ? Text(Msg::roll_not_k3s) : Text(Msg::roll_put_k3s, {to.text, program}));
+    if (!unknown.reasons.empty()) stage.note = {Msg::roll_unknown, {unknown.reasons.front()}};
     if (unit.empty()) continue;
     add_open_step(stage, node, {program + ".new", "--version"});
     add_open_step(stage, node, {"mv", "--backup", "--suffix=.old", program + ".new", program});

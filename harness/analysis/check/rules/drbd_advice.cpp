@@ -16,17 +16,24 @@ std::string tell_linstor(const DrbdFacts& drbd, std::string_view option) {
 
 }  // namespace
 
+bool is_linstors(const DrbdFacts& drbd) {
+  const Fact<std::string> file = drbd.config_file();
+  return file && file->find("/linstor.d/") != std::string::npos;
+}
+
 std::string set_drbd_option(const DrbdFacts& drbd, std::string_view option) {
-  if (drbd.is_managed_by("linstor")) return tell_linstor(drbd, option);
-  return fmt::format(
-      "editor {} && drbdadm adjust {}  # {}",
-      shell_quote_word(drbd.config_file().empty() ? "/etc/drbd.d" : drbd.config_file()),
-      shell_quote_word(drbd.resource), option);
+  if (is_linstors(drbd)) return tell_linstor(drbd, option);
+  const Fact<std::string> file = drbd.config_file();
+  if (!file) return {};
+  return fmt::format("editor {} && drbdadm adjust {}  # {}", shell_quote_word(*file),
+                     shell_quote_word(drbd.resource), option);
 }
 
 std::string fence_drbd_peer(const DrbdFacts& drbd) {
+  const Fact<std::string> manager = drbd.manager();
+  if (!manager || !drbd.version()) return {};
   std::string handlers = "fence-peer \"...\";";
-  if (drbd.is_managed_by("pacemaker"))
+  if (*manager == "pacemaker")
     handlers = drbd.is_version_8() ? "fence-peer /usr/lib/drbd/crm-fence-peer.sh; "
                                      "after-resync-target /usr/lib/drbd/crm-unfence-peer.sh;"
                                    : "fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; "
@@ -36,14 +43,14 @@ std::string fence_drbd_peer(const DrbdFacts& drbd) {
 }
 
 std::string add_diskless_member(const DrbdFacts& drbd) {
-  if (drbd.is_managed_by("linstor"))
+  if (is_linstors(drbd))
     return fmt::format("linstor resource create THIRD {} --drbd-diskless",
                        shell_quote_word(drbd.resource));
   return set_drbd_option(drbd, "on THIRD { node-id 2; disk none; }");
 }
 
 std::string replicate_in_vpn(const DrbdFacts& drbd) {
-  if (drbd.is_managed_by("linstor"))
+  if (is_linstors(drbd))
     return fmt::format(
         "linstor node interface create {0} vpn ADDRESS-IN-A-VPN && linstor node "
         "set-property {0} PrefNic vpn  # every node",
@@ -52,8 +59,10 @@ std::string replicate_in_vpn(const DrbdFacts& drbd) {
 }
 
 std::string promote_drbd(const DrbdFacts& drbd) {
-  if (drbd.is_managed_by("pacemaker")) return "crm_mon -1rf";
-  if (drbd.is_managed_by("drbd-reactor")) return "drbd-reactorctl status";
+  const Fact<std::string> manager = drbd.manager();
+  if (!manager) return {};
+  if (*manager == "pacemaker") return "crm_mon -1rf";
+  if (*manager == "drbd-reactor") return "drbd-reactorctl status";
   return "drbdadm primary " + shell_quote_word(drbd.resource);
 }
 

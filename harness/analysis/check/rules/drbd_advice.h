@@ -7,6 +7,10 @@
 
 namespace ernstfall {
 
+// The resource's file is known to be one that LINSTOR writes.
+bool is_linstors(const DrbdFacts& drbd);
+
+// Each command is empty if what manages the resource is unknown, because a wrong one does harm.
 // `option` is spelled as in the resource's file.
 std::string set_drbd_option(const DrbdFacts& drbd, std::string_view option);
 std::string fence_drbd_peer(const DrbdFacts& drbd);

@@ -99,7 +99,7 @@ const std::vector<LintRule> kDrbdOptionRules{
            if (drbd.members.size() > 2)
              look.found(what, set_drbd_option(
                                   drbd, "options { quorum majority; on-no-quorum io-error; }"));
-           else if (drbd.is_managed_by("linstor"))
+           else if (is_linstors(drbd))
              look.found(what, add_diskless_member(drbd));  // LINSTOR switches the quorum on then
            else
              look.found(what, fence_drbd_peer(drbd));

@@ -67,7 +67,7 @@ void judge_files_astray(const ClusterFacts& facts, Look& look) {
     // LVM on DRBD has no device here; another node has it mounted.
     if (const NodeFacts* host = facts.find(drbd.node))
       for (const std::string& file : look.each(host->lines("perhaps-astray")))
-        if (replicated_places(facts).contains(folder_of(file))) files->push_back(file);
+        if (look.replicated_places().contains(folder_of(file))) files->push_back(file);
     for (const std::string& file : *files)
       look.found(file, "ls -la " + shell_quote_word(folder_of(file)));
   }

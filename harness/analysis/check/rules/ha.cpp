@@ -8,8 +8,7 @@ namespace {
 constexpr std::string_view kFenceConstraint = "drbd-fence-by-handler";
 
 void judge_stopped(const NodeFacts& host, Look& look) {
-  look.knows(host.text("ha-units"));
-  const Pairs units = pairs_of(host, "ha-units");
+  const Pairs units = look.each(pairs_of(host, "ha-units"));
   for (const auto& [unit, state] : std::map(units.begin(), units.end()))
     if (state != "active" && unit != "sbd.service")
       look.found(labelled(unit, state), "systemctl status " + shell_quote_word(unit));
@@ -27,9 +26,8 @@ bool has_third_vote(const std::vector<std::string>& lines) {
 }
 
 void judge_watchdog(const NodeFacts& host, Look& look) {
-  look.knows(host.text("ha-units"));
-  const std::string sbd = ha_unit_state(host, "sbd.service");
-  if (sbd.empty() || ha_unit_state(host, "pacemaker.service").empty()) return;
+  const std::string sbd = look.each(ha_unit_state(host, "sbd.service"));
+  if (sbd.empty() || look.each(ha_unit_state(host, "pacemaker.service")).empty()) return;
   if (sbd != "active")
     return look.found(labelled("sbd.service", sbd), "systemctl status sbd.service");
   // Where the kernel does not show its watchdogs, a running SBD is taken to have one.
@@ -83,12 +81,16 @@ void judge_ingress_certificate(const NodeFacts& host, Look& look) {
 }
 
 void judge_flush_proxy(const ClusterFacts& facts, Look& look) {
-  const bool is_used = std::ranges::any_of(facts.nodes, has_flush_proxy);
+  const bool is_used = std::ranges::any_of(facts.nodes, [](const NodeFacts& host) {
+    const Fact<std::string> state = ha_unit_state(host, kFlushProxy);
+    return state && !state->empty();
+  });
   for (const NodeFacts& host : facts.nodes) {
     if (!facts.cluster.runs_drbd(host.node)) continue;
-    const bool is_known = look.at(host.node).knows(host.text("ha-units")) || !host.has("ha-units");
+    const Fact<std::string> state = ha_unit_state(host, kFlushProxy);
+    look.at(host.node).knows(state);
     const bool has_copy = facts.cluster.find_node(host.node)->has_copy();
-    if (is_used && is_known && has_copy && !has_flush_proxy(host))
+    if (is_used && has_copy && state.or_none() == "")
       look.found(labelled("flush-proxy.service", "disabled"),
                  "systemctl status flush-proxy.service");
   }

@@ -14,22 +14,25 @@ constexpr std::string_view kFeedWatchdog =
     "/etc/systemd/system.conf.d/watchdog.conf && systemctl daemon-reexec";
 
 // A container, or a kernel that is a process, has no clock and no panic of its own.
-bool shares_its_kernel(const NodeFacts& host) {
+bool shares_its_kernel(const NodeFacts& host, Look& look) {
   constexpr std::array<std::string_view, 10> kShared{
       "uml",    "lxc",    "lxc-libvirt", "systemd-nspawn", "docker",
       "podman", "openvz", "wsl",         "proot",          "container-other"};
-  return contains(kShared, host.word("virtualization").value_or(""));
+  const auto kind = look.unless_unknown<std::string>(host.word("virtualization"));
+  return kind && contains(kShared, *kind);
 }
 
 void judge_hangs(const NodeFacts& host, Look& look) {
-  if (shares_its_kernel(host)) return;
+  if (shares_its_kernel(host, look)) return;
   const auto states = look.need(host.lines("watchdogs"));
   if (!states) return;
   if (contains(*states, "slow")) return look.found(Msg::lint_watchdog_slow, "wdctl");
   if (contains(*states, "active")) return;
   // These need the watchdog for themselves, drbd-reactor only while its node serves.
-  const bool is_taken = !ha_unit_state(host, "sbd.service").empty() ||
-                        !ha_unit_state(host, "drbd-reactor.service").empty();
+  const auto units = look.unless_unknown(pairs_of(host, "ha-units"));
+  if (!units) return;
+  const bool is_taken = contains(*units, &Pairs::value_type::first, "sbd.service") ||
+                        contains(*units, &Pairs::value_type::first, "drbd-reactor.service");
   if (contains(*states, "alarm-active") || (!is_taken && contains(*states, "alarm-inactive")))
     return look.found(Msg::lint_watchdog_alarm,
                       "echo blacklist mei_wdt > /etc/modprobe.d/mei_wdt.conf  # and reboot");
@@ -84,18 +87,20 @@ std::string automatic_reboot_time(const Argv& lines) {
 void judge_fstab(const NodeFacts& host, Look& look) {
   const auto fstab = look.need(host.lines("fstab"));
   if (!fstab || !look.knows(host.text("on-drbd"))) return;
-  const std::set<std::string> places = replicated_places(look.facts);
   for (const std::string& line : *fstab) {
     const auto mount = parse_mount(line);
     if (!mount || mount->has("noauto") || mount->has("nofail")) continue;
     const bool binds = mount->has("bind") || mount->has("rbind");
+    const std::optional<bool> is_replicated = lies_on_drbd(host, *mount);
+    // If this node cannot tell, rely on the node that has it mounted.
+    const auto places =
+        binds || !is_replicated.has_value() ? look.replicated_places() : std::set<std::string>();
     const auto is_bound_to = [&](const std::string& place) {
       return binds && is_at_or_below(mount->device, place);
     };
     for (const NodeFacts& any : look.facts.nodes)
       if (binds && places.empty()) look.knows(any.text("mounts"));
-    // If this node cannot tell, rely on the node that has it mounted.
-    if (lies_on_drbd(host, *mount).value_or(places.contains(mount->place)) ||
+    if (is_replicated.value_or(places.contains(mount->place)) ||
         std::ranges::any_of(places, is_bound_to))
       look.found(line, "editor /etc/fstab");
   }
@@ -128,7 +133,7 @@ const std::vector<LintRule> kHostRecoveryRules{
      .source = "timedatectl(1): NTPSynchronized",
      .judge =
          [](const NodeFacts& host, Look& look) {
-           if (!shares_its_kernel(host) &&
+           if (!shares_its_kernel(host, look) &&
                look.need(host.word("time-sync")).value_or("yes") != "yes")
              look.found("NTPSynchronized=no", "timedatectl set-ntp true");
          }},
@@ -139,7 +144,7 @@ const std::vector<LintRule> kHostRecoveryRules{
      .cost = LintCost::node_stays_dead,
      .judge =
          [](const NodeFacts& host, Look& look) {
-           if (!shares_its_kernel(host) && look.need(host.word("panic")) == "0")
+           if (!shares_its_kernel(host, look) && look.need(host.word("panic")) == "0")
              look.found("kernel.panic = 0",
                         "echo kernel.panic=10 > /etc/sysctl.d/60-panic.conf && sysctl --system");
          }},

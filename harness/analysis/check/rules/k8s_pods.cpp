@@ -88,7 +88,7 @@ void judge_empty_folders(const K8sFacts& api, Look& look) {
   if (!look.facts.cluster.drbd || !api.has("ready")) return;
   for (const NodeFacts& host : look.facts.nodes)
     if (look.at(host.node).knows(host.text("mounts"))) look.knows(host.text("on-drbd"));
-  const std::set<std::string> places = replicated_places(look.facts);
+  const std::set<std::string> places = look.replicated_places();
   if (places.empty()) return;
   const std::string cure = "a folder on the volume, with type: Directory";
   for (const Json& pod : look.at(api.node).items(api, "pods"))

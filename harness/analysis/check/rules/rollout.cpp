@@ -58,7 +58,7 @@ void judge_room_for_image(const NextPod& next, Look& look) {
       if (contains(texts_of(listed, "names"), full_image_name,
                    full_image_name(text_of(*container, "image"))))
         image_bytes = std::max(image_bytes, number_of(listed, "sizeBytes").value_or(0));
-  const std::string kind = host->word("kubernetes").value_or("");
+  const std::string kind = look.unless_unknown<std::string>(host->word("kubernetes")).value_or("");
   const std::string folder = kind == "k3s" || kind == "rke2"
                                  ? "/var/lib/rancher/" + kind + "/agent/containerd"
                                  : "/var/lib/containerd";

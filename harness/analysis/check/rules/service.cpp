@@ -54,7 +54,7 @@ void judge_durable_uploads(const NodeFacts& host, Look& look) {
   if (!service || service->product != kOpenCloudProduct || !cluster.runs_drbd(host.node)) return;
   for (const Mount& mount : look.each(mounts_of(host)))
     if (mount.place == cluster.drbd->mount && !mount.has("dirsync") && !mount.has("sync") &&
-        !has_flush_proxy(host))
+        look.unless_unknown(ha_unit_state(host, kFlushProxy)) == "")
       look.found(mount.place);
 }
 

@@ -104,11 +104,11 @@ void report_missing_backup(const NodeFacts& host, Look& look) {
   for (const char* section : {"etcd-snapshot", "datastore-backup"})
     if (const auto age = backup_age_of(host, section); is_unknown(age))
       return look.unknown(age.error().what);
+  const auto kind = host.word("kubernetes");
   if (backup_age_of(host, "etcd-snapshot"))
-    look.found(Msg::lint_upgrade_no_snapshot,
-               host.word("kubernetes").value_or("k3s") + " etcd-snapshot save");
+    look.found(Msg::lint_upgrade_no_snapshot, kind ? *kind + " etcd-snapshot save" : "");
   else
-    look.found(Msg::lint_upgrade_no_backup, host.word("kubernetes") == "k3s" ? kBackUpSqlite : "");
+    look.found(Msg::lint_upgrade_no_backup, kind == "k3s" ? kBackUpSqlite : "");
 }
 
 void judge_datastore_backup(const ClusterFacts& facts, Look& look) {

@@ -195,9 +195,10 @@ class PodTrial {
   }
 
   Text policies_not_copied() const {
-    const std::string groups = api_.text("groups").value_or("");
+    const Fact<std::string> groups = api_.text("groups").or_none();
+    if (!groups) return {Msg::path_unread, {"groups"}};
     for (const std::string group : {"cilium.io", "projectcalico.org", "policy.networking.k8s.io"})
-      if (groups.find(group) != std::string::npos) return {Msg::way_other_policies, {group}};
+      if (groups->find(group) != std::string::npos) return {Msg::way_other_policies, {group}};
     for (const TestPod& pod : pods_)
       if (pod.is_elsewhere() && !api_.items("network-policies").empty())
         return {Msg::way_other_policies, {object_namespace(pod.real)}};

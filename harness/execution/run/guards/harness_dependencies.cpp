@@ -85,7 +85,7 @@ class Ways {
   std::string owner_of(const std::string& address) const {
     std::vector<std::string> owners;
     for (const NodeFacts& node : state_.nodes)
-      for (const std::string& line : node.known_lines("addresses"))  // of `ip -o addr`
+      for (const std::string& line : fingerprint_lines(node, "addresses"))  // of `ip -o addr`
         if (const Argv words = words_of(line); words.size() > 3 && words[1] != "lo" &&
                                                words[3].substr(0, words[3].find('/')) == address)
           add_once(owners, node.node);

@@ -76,6 +76,8 @@ ClusterFacts observe_nodes(const NodeSet& nodes, const std::set<std::string>& na
   ClusterFacts state{cluster};
   for (std::size_t i = 0; i < sorted.size(); ++i)
     add_node_state(state, sorted[i], resource_on(sorted[i]), printed[i]);
+  if (depth == StateDepth::fingerprint)
+    std::ranges::for_each(state.nodes, demand_whole_fingerprint);
   return state;
 }
 
@@ -148,8 +150,8 @@ std::map<std::string, std::string> versions_of(const ClusterFacts& state) {
   std::map<std::string, std::string> versions;
   for (const NodeFacts& node : state.nodes)
     for (const auto& [section, what] : kVersionSections)
-      if (const std::string version = node.word(section).value_or(""); !version.empty())
-        versions[fmt::format("{}@{}", what, node.node)] = version;
+      if (const auto version = node.word(section); version && !version->empty())
+        versions[fmt::format("{}@{}", what, node.node)] = *version;
   return versions;
 }
 

@@ -30,7 +30,12 @@ enum class StateDepth { replicas, writes, health, fingerprint, proof };
 // `resource` is empty on a node that does not run the one of the cluster file.
 void add_node_state(ClusterFacts& state, const std::string& name, const std::string& resource,
                     const Result<std::string>& printed);
-DrbdOptions all_drbd_options(const NodeFacts& node);  // of every resource
+// Guards, waits and the proof all rest on the fingerprint. So a node that could not tell a part of
+// it is not whole, and no run begins.
+void demand_whole_fingerprint(NodeFacts& node);
+// Of a node that has passed that, so empty means that it has no such thing.
+Argv fingerprint_lines(const NodeFacts& node, const std::string& section);
+DrbdOptions all_drbd_options(const NodeFacts& node);  // of every resource, from the fingerprint
 
 // All nodes at once, sorted by name.
 ClusterFacts observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline deadline,

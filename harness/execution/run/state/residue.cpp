@@ -283,6 +283,10 @@ std::vector<StateDifference> state_differences(const nlohmann::json& before,
       differences.push_back({name, "", "", why_unseen(now, name)});
       continue;
     }
+    // What cannot be read is not shown to be as before.
+    for (const auto& [section, text] : now.find(name)->sections)
+      if (!text && (sections.contains(section) || section == kinds::kRefusedWrites))
+        differences.push_back({name, "", "", section + " cannot be read: " + text.error().what});
     const NodeComparison comparison(name, sections, today[name], footprint);
     for (const auto& [section, text] : today[name].items()) {
       if (section == "boot" || section == "jobs") continue;

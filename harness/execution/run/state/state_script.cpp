@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/execution/facts/inventory.h"
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/execution/run/state/footprint.h"
 #include "harness/foundation/core/text.h"
@@ -12,7 +13,7 @@ namespace {
 using Sections = decltype(NodeFacts::sections);
 
 void add(Sections& sections, const std::string& name, std::string_view line) {
-  sections[name]->append(line).append("\n");
+  if (Result<std::string>& text = sections[name]) text->append(line).append("\n");
 }
 
 bool is_own_table(const std::vector<std::string>& words) {
@@ -80,6 +81,17 @@ bool is_raw(const std::string& section) {
          section == "k3s-version";
 }
 
+// The sections that would have got lines of this one.
+Argv fed_by(const std::string& section) {
+  if (section == "unit-list") return {"units", "failed-units", "marks"};
+  if (section == "marks") return {"marks", "canaries"};
+  if (section == "nft-tables") return {"marks"};
+  if (section == "nft" || section == "filters") return {section, "marks"};
+  if (section == "drbdadm") return {"drbd-utils"};
+  if (section == "k3s-version") return {"k3s", "kubernetes-version"};
+  return {section};
+}
+
 void add_line(Sections& sections, const std::string& section, const std::string& line) {
   const std::vector<std::string> words = split(line, ' ');
   if (section == "unit-list") {
@@ -141,18 +153,41 @@ void add_node_state(ClusterFacts& state, const std::string& name, const std::str
       name, printed.map([](const std::string& out) { return out + "\n== end"; }));
   if (!printed) return;
   for (const auto& [section, text] : std::exchange(node.sections, {})) {
+    if (!text) {
+      for (const std::string& fed : fed_by(section)) node.sections[fed] = text;
+      continue;
+    }
     // An empty section is compared; one that was not requested is not.
     if (!is_raw(section)) node.sections[section];
-    for (const std::string& line : split(text.value_or(""), '\n'))
+    for (const std::string& line : split(*text, '\n'))
       if (!line.empty()) add_line(node.sections, section, line);
   }
   for (const char* section : {"marks", "canaries"})
-    if (node.has(section)) node.sections[section] = once_each(*node.text(section));
+    if (const Fact<std::string> text = node.text(section))
+      node.sections[section] = once_each(*text);
   add_replicas(state, node, resource);
 }
 
+void demand_whole_fingerprint(NodeFacts& node) {
+  if (const Fact<std::string> options = node.text("all-drbd-options"))
+    if (const Result<DrbdOptions> parsed = parse_drbd_options(*options); !parsed)
+      node.sections["all-drbd-options"] = fail(Errc::protocol, "{}", parsed.error().what);
+  for (const auto& [section, text] : node.sections) {
+    // The guard last-good-copy judges the first, and the inventory says what it lacks.
+    const bool may_be_unknown = section == "events2" || section == "os" ||
+                                section == "virtualization" || is_inventory_section(section);
+    if (node.whole && !text && !may_be_unknown)
+      node.whole = fail(Errc::io, "its state cannot be read: {}: {}", section, text.error().what);
+  }
+}
+
+Argv fingerprint_lines(const NodeFacts& node, const std::string& section) {
+  return Unknowns().take(section, node.lines(section));
+}
+
 DrbdOptions all_drbd_options(const NodeFacts& node) {
-  return node.text("all-drbd-options").and_then(parse_drbd_options).value_or(DrbdOptions());
+  return parse_drbd_options(join(fingerprint_lines(node, "all-drbd-options"), "\n"))
+      .value_or(DrbdOptions());
 }
 
 }  // namespace ernstfall

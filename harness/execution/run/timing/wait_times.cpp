@@ -36,7 +36,7 @@ std::optional<int> number_after(const std::string& text, std::string_view name) 
 std::string manager_in(const ClusterFacts& state, const Cluster& cluster) {
   for (const NodeFacts& node : state.nodes) {
     if (!cluster.runs_drbd(node.node)) continue;
-    for (const std::string& line : node.known_lines("units"))
+    for (const std::string& line : fingerprint_lines(node, "units"))
       for (const DrbdManager& manager : kDrbdManagers)
         if (line.starts_with(fmt::format("{} ", manager.unit))) return std::string(manager.name);
   }
@@ -80,8 +80,9 @@ Nanos page_cache_time(const PreflightResult& plan) {
   Nanos longest{};
   for (const NodeFacts& node : plan.state.nodes)
     if (names.contains(node.node))
-      longest = std::max(longest, page_cache_time(node.text("sysctls").value_or("") + "\n" +
-                                                  node.text("mounts").value_or("")));
+      longest = std::max(longest, page_cache_time(join(with_more(fingerprint_lines(node, "sysctls"),
+                                                                 fingerprint_lines(node, "mounts")),
+                                                       "\n")));
   return longest;
 }
 

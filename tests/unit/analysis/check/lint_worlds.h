@@ -8,6 +8,7 @@
 #include <string>
 
 #include "harness/analysis/check/lint.h"
+#include "tests/mocks/unknown_sections.h"
 
 namespace ernstfall::testing_support {
 
@@ -50,6 +51,16 @@ class LintWorld {
       plant(node, "host", "== end", section + "== end");
   }
   void lose(const std::string& node, Error why) { lost_.emplace(node, std::move(why)); }
+  // Calls `judge` with this world, once for each section of each node that is then unknown.
+  template <typename Judge>
+  void with_each_section_unknown(const Judge& judge) const {
+    for (const auto& [place, printed] : answers_)
+      for (const auto& [section, changed] : mocks::with_each_section_unknown(printed)) {
+        LintWorld world = *this;
+        world.answers_[place] = changed;
+        judge(world, place.first, section);
+      }
+  }
 
   ClusterFacts facts() const {
     ClusterFacts facts;

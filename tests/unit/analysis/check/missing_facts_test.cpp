@@ -121,23 +121,39 @@ std::vector<DefectFacts> defects_of(std::string_view rule) {
   return all;
 }
 
+// Each finding is still there with its command or with none, or else the rule says that it does not
+// know. And none is new, unless the rule says so too.
+void expect_same_or_unknown(const LintOutcome& before, const LintOutcome& now) {
+  const auto text_of = [](const LintPlace& one) { return one.node + ": " + one.what.english(); };
+  const bool quotes_why = join(pluck(now.found, text_of), "").ends_with(mocks::kWhyUnknown);
+  if (now.unknown.empty() && !quotes_why)
+    EXPECT_EQ(pluck(now.found, text_of), pluck(before.found, text_of)) << now.rule->id;
+  for (const LintPlace& one : now.found)
+    if (const LintPlace* known = find_by(before.found, text_of, text_of(one)))
+      EXPECT_THAT(one.command, testing::AnyOf(known->command, "")) << now.rule->id;
+}
+
 class MissingFacts : public testing::TestWithParam<const LintRule*> {
  protected:
-  static LintOutcome::State state_of(const ClusterFacts& facts) {
-    return lint(facts, {.rules = {std::string(GetParam()->id)}}).outcomes.front().state;
+  static LintOutcome outcome_of(const ClusterFacts& facts) {
+    return lint(facts, {.rules = {std::string(GetParam()->id)}}).outcomes.front();
   }
+  static LintOutcome::State state_of(const ClusterFacts& facts) { return outcome_of(facts).state; }
 };
 
 TEST_P(MissingFacts, AreNeverTakenForAnAllClear) {
   using State = LintOutcome::State;
   for (const DefectFacts& defect : defects_of(GetParam()->id)) {
-    ASSERT_EQ(state_of(defect.facts), State::found);
+    const LintOutcome before = outcome_of(defect.facts);
+    ASSERT_EQ(before.state, State::found);
     for (const LosableFact& fact : all_facts(defect.facts)) {
       SCOPED_TRACE(fact.name);
       for (const std::string& node : {std::string(), defect.node}) {
         ClusterFacts facts = defect.facts;
         fact.lose(facts, node, Error{Errc::io, "it could not be read", {}});
-        EXPECT_THAT(state_of(facts), testing::AnyOf(State::found, State::unknown));
+        const LintOutcome now = outcome_of(facts);
+        EXPECT_THAT(now.state, testing::AnyOf(State::found, State::unknown));
+        expect_same_or_unknown(before, now);
       }
       ClusterFacts facts = defect.facts;
       fact.lose(facts, "", Error{Errc::unsupported, "there is none here", {}});
@@ -152,6 +168,99 @@ INSTANTIATE_TEST_SUITE_P(Of, MissingFacts, testing::ValuesIn(lint_rules()), [](c
       name.begin(), name.end(), [](char c) { return c == '.' || c == '-'; }, '_');
   return name;
 });
+
+// What a rule does without, where a node has no such thing: managers, a proxy, a container's boot.
+std::vector<LintWorld> worlds_with_extras() {
+  std::vector<LintWorld> all(3, LintWorld("home"));
+  for (const char* node : {"prod", "mirror"}) {
+    all[0].plant(node, "host", ",dirsync", "");
+    all[0].add_flush_proxy(node);
+    all[0].plant(node, "host", "== watchdogs\nactive", "== watchdogs\ninactive");
+    all[0].plant(node, "host", "== ha-units\n", "== ha-units\ndrbd-reactor.service active\n");
+    all[1].plant(node, "drbd", "== managers\n", "== managers\npacemaker\n");
+    all[1].plant(node, "drbd", "r0 role:Primary", "r0 role:Secondary");
+    all[1].plant(node, "drbd", "\tmajority", "\toff");
+  }
+  all[2].plant("mirror", "host", "== perhaps-astray\n", "== perhaps-astray\n/srv/cloud/a.txt\n");
+  all[2].plant("prod", "host", R"("Name": "no")", R"("Name": "always")");
+  all[2].plant("prod", "host", "== end", "== docker-boot\nnever\n== docker-places\n== end");
+  all.emplace_back("drbd-8.4");
+  return all;
+}
+
+TEST(MissingFactsTest, NoRuleChangesItsMindWithoutSayingThatItDoesNotKnow) {
+  LintChoice every_rule;
+  for (const LintRule* rule : lint_rules()) every_rule.rules.emplace_back(rule->id);
+  for (const LintWorld& world : worlds_with_extras()) {
+    const LintReport before = lint(world.facts(), every_rule);
+    world.with_each_section_unknown([&](const LintWorld& lost, const auto& node, const auto& name) {
+      SCOPED_TRACE(name + " of " + node);
+      const LintReport now = lint(lost.facts(), every_rule);
+      for (std::size_t i = 0; i < now.outcomes.size(); ++i)
+        expect_same_or_unknown(before.outcomes[i], now.outcomes[i]);
+    });
+  }
+}
+
+TEST(MissingFactsTest, ARolloutHasNoCommandThatItWouldNotHaveWithAllFacts) {
+  const auto rollout_in = [](const LintWorld& world, const Argv& to) {
+    ClusterFacts facts = world.facts();
+    facts.target = parse_upgrade_target(to).value();
+    Argv lines;
+    for (const Procedure& stage : node_rollout(facts, {"host.manual-start"}).stages) {
+      if (stage.note.has(Msg::roll_not_k3s)) lines.push_back(stage.title.english() + ": no K3s");
+      for (const OperatorStep& step : stage.steps)
+        lines.push_back(step.on + ": " + join(step.run, " "));
+    }
+    return lines;
+  };
+  LintWorld world("home");
+  world.plant("prod", "drbd", "== managers\n", "== managers\npacemaker\n");
+  for (const char* node : {"prod", "mirror", "load"})
+    world.plant(node, "host", "== end", "== running-units\nk3s.service loaded active\n== end");
+  for (const Argv& to : {Argv(), Argv{"k3s=1.33"}}) {
+    const Argv before = rollout_in(world, to);
+    ASSERT_THAT(before, testing::Not(testing::IsEmpty()));
+    world.with_each_section_unknown([&](const LintWorld& lost, const auto& node, const auto& name) {
+      EXPECT_THAT(rollout_in(lost, to), testing::IsSubsetOf(before)) << name << " of " << node;
+    });
+  }
+}
+
+TEST(MissingFactsTest, ThePathThroughPodsNamesEachListThatItLacks) {
+  LintWorld world("home");
+  for (const char* list :
+       {"statefulsets", "config-maps", "namespaces", "quotas", "service-accounts",
+        "priority-classes", "validating-webhooks", "mutating-webhooks", "cronjobs",
+        "ingress-classes", "gateways", "http-routes"})
+    world.plant("load", "k8s", "== end", fmt::format("== {}\n{{\"items\":[]}}\n== end", list));
+  world.plant("load", "k8s", "== end", "== secret-names\n== node-grace\n20s\n== end");
+  ASSERT_THAT(world.facts().k8s.front().path.value().unread, testing::IsEmpty());
+  const Argv of_rules_alone{"ready", "a-minute-ago", "traefik", "budgets"};
+  world.with_each_section_unknown([&](const LintWorld& lost, const auto&, const auto& name) {
+    const K8sFacts api = lost.facts().k8s.front();
+    if (api.path && is_unknown(api.text(name)) && !contains(of_rules_alone, name))
+      EXPECT_THAT(api.path->unread, testing::ElementsAre(name));
+  });
+}
+
+template <typename Said>
+constexpr bool kHasFallback = requires(Said said) {
+  said.value_or(*said);
+};
+static_assert(kHasFallback<Result<Argv>>);
+static_assert(!kHasFallback<decltype(NodeFacts().lines(""))>);
+static_assert(!kHasFallback<decltype(NodeFacts().text(""))>);
+
+TEST(MissingFactsTest, OnlyWhatANodeDoesNotHaveBecomesEmpty) {
+  const NodeFacts node("prod", "== some\na\n!! lost no answer\n== end");
+  EXPECT_EQ(node.lines("some").or_none(), Argv{"a"});
+  EXPECT_EQ(node.lines("other").or_none(), Argv());
+  EXPECT_TRUE(is_unknown(node.lines("lost").or_none()));
+  Unknowns unknown;
+  for (const char* section : {"some", "other", "lost"}) unknown.take(section, node.lines(section));
+  EXPECT_EQ(unknown.reasons, Argv{"lost: no answer"});
+}
 
 TEST(MissingFactsTest, LosesEveryFactThatThereIs) {
   const Argv lost = pluck(all_facts(LintWorld("home").facts()), &LosableFact::name);

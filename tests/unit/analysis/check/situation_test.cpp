@@ -120,6 +120,102 @@ TEST_F(RealOutage, EachMissingProofTakesSafeAway) {
   EXPECT_EQ(verdict(without_prod({})), "failover only-if");
 }
 
+// In each of these, one section is all that stands between the advice and a wrong one.
+std::vector<std::pair<const char*, std::function<void(RealOutage&)>>> obstacles() {
+  const auto without_primary = [](RealOutage& one) {
+    one.plant("prod", "r0 role:Primary", "r0 role:Secondary");
+    one.plant("prod", "/dev/drbd0 /srv/cloud", "/dev/sdz /srv/other", "host");
+  };
+  const auto answers = [](RealOutage& one) { one.world.service().page = 200; };
+  return {{"the Primary is off", [](RealOutage& one) { one.without_prod(); }},
+          {"Pacemaker promotes",
+           [](RealOutage& one) {
+             one.tell("mirror", "managers\npacemaker");
+             one.without_prod();
+           }},
+          {"the boot waits",
+           [](RealOutage& one) {
+             one.tell("mirror", "boot-wait\n77");
+             one.without_prod();
+           }},
+          {"a voter does not count",
+           [](RealOutage& one) {
+             one.plant("load", "== config\n",
+                       "== config\nresource r0 { net { allow-remote-read no; } }\n");
+             one.without_prod();
+           }},
+          {"a peer holds the device",
+           [=](RealOutage& one) {
+             without_primary(one);
+             one.tell("mirror", "holders\nmultipathd");
+           }},
+          {"the service is stopped",
+           [](RealOutage& one) { one.tell("prod", "stopped-service\ncloud.service", "host"); }},
+          {"it runs off the volume",
+           [=](RealOutage& one) {
+             answers(one);
+             one.tell("prod", "off-volume\nunit cloud.service", "host");
+           }},
+          {"the volume is read-only",
+           [=](RealOutage& one) {
+             answers(one);
+             one.plant("prod", "/srv/cloud ext4 rw", "/srv/cloud ext4 ro", "host");
+           }},
+          {"the volume is full", [=](RealOutage& one) {
+             answers(one);
+             one.tell("prod", "space\nFilesystem\n/dev/drbd0 1000 1000 0 100% /srv/cloud", "host");
+           }}};
+}
+
+TEST_F(RealOutage, NoUnknownSectionTakesAnObstacleAway) {
+  const LintWorld healthy = world;
+  const auto commands = [](const Situation& seen) { return pluck(seen.procedures, typed); };
+  for (const auto& [story, happen] : obstacles()) {
+    world = healthy;
+    happen(*this);
+    const Argv off = facts().unreachable().empty() ? Argv() : Argv{"prod"};
+    const Situation before = now(off);
+    ASSERT_TRUE(before.is_outage()) << story;
+    const char* const told = story;
+    LintWorld(world).with_each_section_unknown(
+        [&](const auto& lost, const auto& node, const auto& name) {
+          SCOPED_TRACE(fmt::format("{}, and {} of {} is unknown", told, name, node));
+          world = lost;
+          const Situation seen = now(off);
+          if (before.advice.promotion != outage::Promotion::safe)
+            EXPECT_NE(seen.advice.promotion, outage::Promotion::safe);
+          // Without DRBD's state, the service's answer is all that there is to go by.
+          if (name != "events2") EXPECT_FALSE(seen.users.are_served());
+          if (commands(seen) == commands(before) || !seen.is_outage()) return;
+          EXPECT_THAT(sentences(seen.advice.reasons).english(),
+                      HasSubstr(name == "events2" ? "cannot be read" : mocks::kWhyUnknown));
+        });
+  }
+}
+
+TEST_F(RealOutage, NoPromotionIsSafeWhileItIsUnknownWhatManagesDrbd) {
+  plant("mirror", "== managers\n", "!! managers systemctl is not there\n");
+  const Situation seen = without_prod();
+  EXPECT_EQ(verdict(seen), "failover only-if");
+  EXPECT_THAT(seen.advice.reasons.back().english(), HasSubstr("managers: systemctl is not there"));
+}
+
+TEST_F(RealOutage, UnderAnotherRunsLockThereIsNoCommandAndNoSafePromotion) {
+  Situation alone = without_prod();
+  leave_to_run(alone);
+  EXPECT_EQ(verdict(alone), "failover safe");
+  plant("mirror", "== ours\n", "== ours\nlock 57 a-run on desk (pid 7)\n", "host");
+  plant("load", "== ours\n", "== ours\n/run/ernstfall/1\nlock 90 a-run on desk (pid 7)\n", "host");
+  Situation seen = now({"prod"});
+  EXPECT_EQ(verdict(seen), "failover safe") << "as that run itself has to see it";
+  EXPECT_EQ(seen.lock.value().owner, "a-run on desk (pid 7)");
+  EXPECT_EQ(seen.lock.value().left, std::chrono::seconds(90));
+  leave_to_run(seen);
+  EXPECT_EQ(verdict(seen), "failover only-if");
+  EXPECT_THAT(seen.procedures, IsEmpty());
+  EXPECT_EQ(seen.users.state, Users::cut_off) << "the outage itself is not hidden";
+}
+
 TEST_F(RealOutage, WhatOnlyThisMachineCannotAskIsNoOutage) {
   world.service().page = fail(Errc::unreachable, "connection refused");
   EXPECT_TRUE(now().is_outage());

@@ -5,6 +5,7 @@
 
 #include "harness/foundation/core/files.h"
 #include "tests/mocks/golden.h"
+#include "tests/mocks/unknown_sections.h"
 #include "tests/unit/analysis/init/survey_testing.h"
 
 namespace ernstfall {
@@ -50,6 +51,29 @@ TEST(Draft, DescribesTheRecordedLab) {
   const std::string text = draft_text(*draft, "2026-12-19");
   EXPECT_TRUE(parse_cluster(text, "home.yaml"));
   mocks::expect_golden("init/lab/cluster.yaml", text);
+}
+
+TEST(Draft, SaysInTheFileWhatItWasMadeWithout) {
+  const Argv names{"atlas", "borg", "curie"};
+  const auto address = [](std::size_t i) { return fmt::format("10.77.0.2{}", i + 1); };
+  std::vector<SurveyedNode> whole;
+  for (const std::string& name : names)
+    whole.push_back(recorded(address(whole.size()), "abc/" + name + ".txt"));
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const std::string printed = read_file("tests/golden/init/abc/" + names[i] + ".txt").value();
+    for (const auto& [section, changed] :
+         mocks::with_each_section_unknown(printed + "== managers\n== end\n")) {
+      SCOPED_TRACE(section + " of " + names[i]);
+      std::vector<SurveyedNode> nodes = whole;
+      nodes[i] = surveyed_by(whole[i].ssh, changed);
+      const auto draft = draft_cluster(nodes, {.name = "abc", .url = "https://cloud.abc.test/"});
+      if (!draft) continue;  // it has refused
+      const std::string text = draft_text(*draft, "2026-12-19");
+      EXPECT_THAT(text, testing::ContainsRegex(std::string("# INCOMPLETE.*") + mocks::kWhyUnknown));
+      EXPECT_TRUE(parse_cluster(text, "abc.yaml"));
+      if (section == "managers") EXPECT_THAT(draft->cluster.runbook.value().repair, ElementsAre());
+    }
+  }
 }
 
 const char* const kWithData = R"(== addresses

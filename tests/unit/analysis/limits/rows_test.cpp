@@ -12,6 +12,7 @@
 #include "reports/json/night_metrics.h"
 #include "reports/render.h"
 #include "tests/mocks/fake_root.h"
+#include "tests/mocks/unknown_sections.h"
 #include "tests/unit/analysis/remedy/remedy_testing.h"
 
 namespace ernstfall::rows_test {
@@ -63,6 +64,16 @@ TEST(LimitRows, WhatIsMissingNamesEachResourceWithoutALimitOnce) {
   const std::string page = join(words_of(on_one_line(render(report_with()))), " ");
   EXPECT_THAT(page, HasSubstr("no known limit yet: CPU, replication link"));
   EXPECT_THAT(page, Not(HasSubstr("dm-1, CPU")));
+}
+
+TEST(LimitRows, EachUnknownSectionMakesThePageInconclusive) {
+  const std::string sections =
+      "== system-mounts\n== system-0\n== volume-0\n== memory\n== processor\n== kubelet\n"
+      "== capped\n== writeback\n== thin-pools\n";
+  for (const auto& [section, changed] : mocks::with_each_section_unknown(sections)) {
+    const LimitsReport report = report_with(changed.substr(sections.size()));
+    EXPECT_EQ(exit_code_for(report), ExitCode::inconclusive) << section;
+  }
 }
 
 TEST(LimitRows, MemoryHasALimitWithoutASearch) {
