@@ -10,6 +10,7 @@
 #include "harness/commands/results/remembered.h"
 #include "harness/execution/facts/read_users.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/units.h"
 #include "reports/json/night_metrics.h"
 #include "reports/pages/night_message.h"
 #include "reports/render.h"

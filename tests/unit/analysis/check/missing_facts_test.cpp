@@ -126,11 +126,13 @@ std::vector<DefectFacts> defects_of(std::string_view rule) {
 void expect_same_or_unknown(const LintOutcome& before, const LintOutcome& now) {
   const auto text_of = [](const LintPlace& one) { return one.node + ": " + one.what.english(); };
   const bool quotes_why = join(pluck(now.found, text_of), "").ends_with(mocks::kWhyUnknown);
-  if (now.unknown.empty() && !quotes_why)
+  if (now.unknown.empty() && !quotes_why) {
     EXPECT_EQ(pluck(now.found, text_of), pluck(before.found, text_of)) << now.rule->id;
+  }
   for (const LintPlace& one : now.found)
-    if (const LintPlace* known = find_by(before.found, text_of, text_of(one)))
+    if (const LintPlace* known = find_by(before.found, text_of, text_of(one))) {
       EXPECT_THAT(one.command, testing::AnyOf(known->command, "")) << now.rule->id;
+    }
 }
 
 class MissingFacts : public testing::TestWithParam<const LintRule*> {
@@ -239,8 +241,9 @@ TEST(MissingFactsTest, ThePathThroughPodsNamesEachListThatItLacks) {
   const Argv of_rules_alone{"ready", "a-minute-ago", "traefik", "budgets"};
   world.with_each_section_unknown([&](const LintWorld& lost, const auto&, const auto& name) {
     const K8sFacts api = lost.facts().k8s.front();
-    if (api.path && is_unknown(api.text(name)) && !contains(of_rules_alone, name))
+    if (api.path && is_unknown(api.text(name)) && !contains(of_rules_alone, name)) {
       EXPECT_THAT(api.path->unread, testing::ElementsAre(name));
+    }
   });
 }
 

@@ -182,10 +182,13 @@ TEST_F(RealOutage, NoUnknownSectionTakesAnObstacleAway) {
           SCOPED_TRACE(fmt::format("{}, and {} of {} is unknown", told, name, node));
           world = lost;
           const Situation seen = now(off);
-          if (before.advice.promotion != outage::Promotion::safe)
+          if (before.advice.promotion != outage::Promotion::safe) {
             EXPECT_NE(seen.advice.promotion, outage::Promotion::safe);
+          }
           // Without DRBD's state, the service's answer is all that there is to go by.
-          if (name != "events2") EXPECT_FALSE(seen.users.are_served());
+          if (name != "events2") {
+            EXPECT_FALSE(seen.users.are_served());
+          }
           if (commands(seen) == commands(before) || !seen.is_outage()) return;
           EXPECT_THAT(sentences(seen.advice.reasons).english(),
                       HasSubstr(name == "events2" ? "cannot be read" : mocks::kWhyUnknown));

@@ -71,7 +71,9 @@ TEST(Draft, SaysInTheFileWhatItWasMadeWithout) {
       const std::string text = draft_text(*draft, "2026-12-19");
       EXPECT_THAT(text, testing::ContainsRegex(std::string("# INCOMPLETE.*") + mocks::kWhyUnknown));
       EXPECT_TRUE(parse_cluster(text, "abc.yaml"));
-      if (section == "managers") EXPECT_THAT(draft->cluster.runbook.value().repair, ElementsAre());
+      if (section == "managers") {
+        EXPECT_THAT(draft->cluster.runbook.value().repair, ElementsAre());
+      }
     }
   }
 }

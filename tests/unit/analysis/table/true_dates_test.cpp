@@ -22,8 +22,17 @@ struct Calendar {
   std::vector<int> fault_days;
   std::vector<int> heard_days;
 
+  RunSummary add_run(const std::string& id, const std::string& started_utc) {
+    RunSummary& run = stored.runs.emplace_back();
+    run.run_id = id;
+    run.started_utc = started_utc;
+    return run;
+  }
+
   void night_of(int day, int days_ahead) {
-    NightReport night{.night_id = std::to_string(day), .started_utc = utc_of(day + days_ahead)};
+    NightReport night;
+    night.night_id = std::to_string(day);
+    night.started_utc = utc_of(day + days_ahead);
     const RunTable past = with_true_dates(stored, night.started_utc);
     if (!past.nights.empty()) {
       night.night_before = past.nights.back().night_id;
@@ -37,9 +46,7 @@ struct Calendar {
       heard_days.push_back(day);
     }
     if (faults_are_due(NightsConfig::Faults::weekly, past.nights, night.started_utc)) {
-      stored.runs.push_back(
-          {.run_id = night.night_id, .scenario = "a", .started_utc = night.started_utc});
-      night.runs.push_back({stored.runs.back()});
+      night.runs.emplace_back().run = add_run(night.night_id, night.started_utc);
       fault_days.push_back(day);
     }
     stored.nights.push_back(night);
@@ -67,7 +74,7 @@ TEST(TrueDates, NoWeekPassesWithoutFaultsOrASignOfLife) {
 TEST(TrueDates, ARunFromTheFutureIsNotTheNewest) {
   Calendar calendar;
   for (int day = 0; day < 12; ++day) calendar.night_of(day, day == 2 ? 40 : 0);
-  calendar.stored.runs.push_back({.run_id = "by hand", .started_utc = utc_of(99)});
+  calendar.add_run("by hand", utc_of(99));
   const RunTable past = with_true_dates(calendar.stored, utc_of(12));
   EXPECT_THAT(pluck(past.runs, &RunSummary::run_id), ElementsAre("0", "2", "8"));
   EXPECT_EQ(past.nights.back().night_id, "11");
@@ -77,7 +84,8 @@ TEST(TrueDates, ANightFromTheFutureHidesNoMissingNights) {
   Calendar calendar;
   for (int day = 0; day < 9; ++day) calendar.night_of(day, day == 8 ? 365 : 0);
   EXPECT_THAT(
-      pluck(trend_of({.nights = calendar.stored.nights}, utc_of(20)).gaps, &TrendGap::after_utc),
+      pluck(trend_of({.cluster = "home", .nights = calendar.stored.nights}, utc_of(20)).gaps,
+            &TrendGap::after_utc),
       ElementsAre(utc_of(7)));
 }
 
