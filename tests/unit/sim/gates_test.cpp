@@ -23,8 +23,8 @@ class Upgrades : public Simulation {
     auto settings = request<GateSettings>();
     settings.dry_run = dry_run;
     faults = 0;
-    as_harness(
-        [&] { report = run_gate(cluster, {.faults = with_gated()}, settings, {}).value().report; });
+    const GateTests tests{.faults = with_gated(), .of_nights = pluck(others, &Scenario::name)};
+    as_harness([&] { report = run_gate(cluster, tests, settings, {}).value().report; });
     return {report.outcome, faults};
   }
 
@@ -95,6 +95,11 @@ TEST(SimulatedGate, GoesOnWithoutAFaultFromWhichUsersCannotBeProtected) {
     EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
     EXPECT_THAT(pluck(home.report.plan.scenarios, &GateScenario::name),
                 ::testing::ElementsAre("kill-service"));
+    home.as_harness([&home] {
+      const auto named =
+          run_gate(home.cluster, {.faults = home.others}, home.request<GateSettings>(), {});
+      EXPECT_TRUE(!named && named.error().code == Errc::refused) << "unless it was named by itself";
+    });
   });
 }
 
