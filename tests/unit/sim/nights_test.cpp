@@ -112,6 +112,7 @@ TEST(SimulatedNights, HeadroomThatRunsOutIsToldOnceAndLeavesTheOutcomeAlone) {
       nights.model.mirror.root_free_percent = free_percent;
       NightReport night = nights.night({"kill-service"}).value();
       EXPECT_EQ(night.outcome, NightOutcome::good);
+      night.findings.clear();  // a warning about the simulated DRBD would be news too
       told.push_back(is_told(owner, "owner", night, &before));
       night.told["owner"] = known_after("owner", night, &before, told.back());
       before = night_from(Json::parse(render_json(night)), {});
