@@ -11,14 +11,9 @@
 #include "harness/analysis/check/lint.h"
 #include "harness/analysis/compare/comparison.h"
 #include "harness/analysis/gate/changes.h"
-#include "harness/analysis/night/choice.h"
 #include "harness/analysis/table/select.h"
 
 namespace ernstfall {
-
-// The faults that are named, or else those of a nightly run, but never a suite.
-bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named,
-                 const NightChoice& nightly = {});
 
 // Run folders that count, the newest last, at most kMaxGateRuns of each.
 struct GateScenario {
@@ -80,6 +75,7 @@ struct GateReport {
   GateRehearsal rehearsal;
   GatePlan plan;
   Argv nodes_without_packages;
+  Argv unread_parts;                           // of the inventory
   std::size_t faults_made = 0;                 // runs of this gate that count
   std::string cost;                            // of the runs that are still to make, in English
   std::optional<ComparisonReport> comparison;  // none: no scenario has runs on both sides

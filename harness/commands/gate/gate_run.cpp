@@ -63,12 +63,14 @@ class Gate {
     ERNSTFALL_TRY(past_, recall(settings_.runs, cluster_.name, {}, settings_.dry_run));
     if (tests_.rehearsal) report_.rehearsal.state = GateRehearsal::State::due;
     auto installed = ask_installed(*nodes, stop_);
+    if (stop_.stop_requested()) return fail(Errc::cancelled, "stopped before any test");
     // A node that cannot be asked is one of the reasons why the gate stays shut, and no error.
     if (!installed && report_.may_be_tested()) return tl::unexpected(std::move(installed.error()));
     // What could not be read would be listed as removed.
     if (!installed || report_.check.may_be_tested() == LintOutcome::State::unknown) return {};
     today_ = std::move(*installed);
     report_.nodes_without_packages = nodes_without_packages(today_.inventory(), cluster_);
+    report_.unread_parts = unread_parts(today_.inventory());
     if (tests_.is_only_trial) report_.rehearsal = earlier_rehearsal(past_.runs, today_);
     plan();
     return {};
@@ -175,7 +177,7 @@ class Gate {
 
   // A fault from which users cannot be protected ends the gate only if it was asked for by name.
   Status go_on_without(const std::string& name, const Error& why) {
-    if (message_of(why).id != Msg::protect_impossible || !settings_.wanted.empty())
+    if (message_of(why).id != Msg::protect_impossible || !contains(tests_.of_nights, name))
       return tl::unexpected(why);
     fmt::print(stderr, "!  without {}: {}\n", name, to_string(why));
     std::erase_if(tests_.faults, [&name](const Scenario& one) { return one.name == name; });
