@@ -72,7 +72,9 @@ std::vector<Concern> concerns_of(const NightReport& night) {
   std::vector<Concern> all;
   for (const NightRun& one : night.runs)
     if (one.has_new_loss()) all.push_back({night_loss_text(one.run), Msg::notice_do_read});
-  if (night.outcome == NightOutcome::dirty) all.push_back({Msg::notice_dirty, run_check(night)});
+  if (night.outcome == NightOutcome::dirty)
+    all.push_back(
+        {.label = Msg::notice_dirty, .to_do = run_check(night), .follows_from_harm = true});
   if (night.ended_by == NotRun::killed)
     all.push_back({Msg::notice_killed, run_check(night)});
   else if (night.has_filled_disk)
@@ -99,10 +101,11 @@ std::vector<Concern> concerns_of(const NightReport& night) {
 }
 
 Text to_do(const NightReport& night) {
-  if (!night.run_to_heal.empty())
-    return {Msg::notice_do_heal, {shell_quote({"ernstfall", "heal", night.run_to_heal})}};
+  // `heal` would only repeat what the run has tried for the users.
   if (night.are_users_harmed() && !night.first_aid.empty())
     return {Msg::notice_do_first_aid, {inner(night.first_aid), check_command(night)}};
+  if (!night.run_to_heal.empty())
+    return {Msg::notice_do_heal, {shell_quote({"ernstfall", "heal", night.run_to_heal})}};
   if (night.are_users_harmed()) return run_check(night);
   if (night.has_filled_disk) return Msg::notice_do_make_room;  // there is no report to read
   const std::vector<Concern> all = concerns_of(night);

@@ -105,7 +105,8 @@ ExecResult changed_files(const Model& model, const Machine& machine, const std::
 // What `check` needs to give its advice in an outage.
 ExecResult host_facts(const Machine& machine) {
   return says(fmt::format(
-      "== mounts\n{}== fstab\n== on-drbd\n== boot-flaws\n== stopped-service\n{}== end\n",
+      "== mounts\n{}== fstab\n== on-drbd\n== boot-flaws\n== space\n== inodes\n== ext4-errors\n"
+      "== stopped-service\n{}== end\n",
       machine.mounted ? "/dev/drbd0 /srv/cloud ext4 rw\n" : "",
       machine.serves_from ? "" : "cloud.service\n"));
 }
@@ -116,6 +117,7 @@ ExecResult drbd_facts(const Model& model, const Machine& machine) {
   return says(fmt::format(
       "== version\nversion: 8.4.11\n== events2\n{}== generations\n{:016X}:{:016X}:{:016X}:{:016X}\n"
       "== boot-wait\n{}== config\nresource r0 {{ net {{ protocol C; }} }}\n"
+      "== options\nresource r0 {{\n net {{\n  protocol C;\n }}\n}}\n== managers\n== astray\n"
       "== modules\n== boot-service\ndisabled\n== end\n",
       events_now(model.drbd_objects(machine), ""), machine.has_new_data ? own : kShared,
       machine.has_new_data ? kShared : 0, 0, 0, machine.promotes_at_connect ? "70\n" : ""));

@@ -31,6 +31,13 @@ void leave_to_run(Situation& situation) {
     situation.advice.promotion = outage::Promotion::only_if;
 }
 
+Text Situation::to_do() const {
+  Text all;
+  for (const outage::Option& option : advice.options)
+    all = all.empty() ? option.title : Text(Msg::now_and_then, {inner(all), inner(option.title)});
+  return all;
+}
+
 std::vector<Procedure> procedures_of(const Situation& situation, const Cluster& cluster,
                                      const std::vector<outage::Replica>& replicas) {
   if (!situation.is_outage() && !situation.moved_from.empty())

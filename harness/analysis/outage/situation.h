@@ -32,7 +32,8 @@ struct Situation {
   bool may_show_secrets = true;  // on the console; false where that is a run's log
 
   bool is_outage() const { return advice.which != outage::Case::healthy; }
-  Text move() const;  // "The service has been on mirror since ..."
+  Text move() const;   // "The service has been on mirror since ..."
+  Text to_do() const;  // the advice's options, in their order
 };
 
 // For whoever is not the run that holds the lock. Commands would race that run's undo, so an outage

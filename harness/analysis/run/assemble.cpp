@@ -244,6 +244,7 @@ RunReport assemble(const AssembleInput& input) {
     report.faults.push_back({fault, outcome_of(fault), reset_during(fault, run.journal)});
   report.start_skews = start_skews(facts);
   report.spoiled = why_spoiled(run);
+  report.has_lost_node = !facts.lost_nodes.empty();
   report.series = facts.series;
   report.rates = facts.rates;
   report.aftermath = facts.aftermath;

@@ -247,9 +247,10 @@ struct RunReport {
   Aftermath aftermath;
   std::vector<Text> pending;  // not empty if all that is owed only waits for a resync
   std::optional<AcceptedResidue> accepted_residue;
-  Text journal_problem;  // undo still pending on a node; empty if none
-  Text spoiled;          // see why_spoiled()
-  Text aborted;          // why the run ended early; empty when it did not
+  Text journal_problem;        // undo still pending on a node; empty if none
+  Text spoiled;                // see why_spoiled()
+  bool has_lost_node = false;  // to a real failure, or to an overdue order
+  Text aborted;                // why the run ended early; empty when it did not
 
   // The longest outage that the scenario's limit is about; `rto` if there is no other.
   const OutageResult& longest_outage() const;

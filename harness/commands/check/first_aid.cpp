@@ -33,10 +33,7 @@ FirstAid ask_for_first_aid(const NodeSet& nodes, const std::stop_token& stop) {
   FirstAid aid{.absent = first_aid::absent_nodes(now.state, facts),
                .findings = sentences(now.advice.reasons)};
   aid.may_pass = !aid.absent.empty() || outage::may_pass(now.advice);
-  for (const outage::Option& option : now.advice.options)
-    aid.to_do = aid.to_do.empty()
-                    ? option.title
-                    : Text(Msg::now_and_then, {inner(aid.to_do), inner(option.title)});
+  aid.to_do = now.to_do();
   const outage::Option* const safe = outage::unattended_option(now.advice);
   const Procedure* const procedure =
       safe == nullptr ? nullptr

@@ -68,8 +68,7 @@ Result<LintReport> look_at_cluster(NightReport& night, const Cluster& cluster, c
   if (!report) return report;
   const Situation& now = report->situation;
   if (cluster.service) night.users = now.users;
-  if (now.users.state == Users::cut_off && !now.advice.options.empty())
-    night.first_aid = now.advice.options.front().title;
+  if (now.users.state == Users::cut_off) night.first_aid = now.to_do();
   if (now.users.state == Users::served && check_window_now(cluster))
     if (UsersState uploads = try_an_upload(cluster, world, stop);
         uploads.are_harmed() && !stop.stop_requested())

@@ -305,9 +305,11 @@ class NightInProgress {
           sentences(what_is_left(report), made.summary ? Text() : what_was_done(made)));
     } else if (!made.summary) {
       end(NotRun::not_begun, what_was_done(made));
-    } else if (read_journal(made.folder).value_or(JournalState()).is_watched()) {
-      // The order could arrive in the middle of the next fault.
-      end(NotRun::unwell, Msg::end_order_unanswered);
+    } else if (!report.aftermath.overdue_order.empty()) {
+      // One more order could arrive in the middle of the next fault.
+      end(NotRun::unwell, report.aftermath.overdue_order);
+    } else if (report.has_lost_node) {
+      end(NotRun::unwell, report.spoiled);
     } else if (early.kind == EarlyEnd::Kind::postponed) {
       return not_begun(scenario, fail_with(Errc::postponed, report.aborted).value());
     } else if (early.kind == EarlyEnd::Kind::not_steady) {
