@@ -40,7 +40,7 @@ Status check_free_space(const std::filesystem::path& runs_root) {
 // While starting, Kubernetes changes kernel settings, rules and mounts, which would later look like
 // a fault's changes. Empty: none is starting.
 std::string starting_kubernetes(const NodeFacts& node) {
-  for (const std::string& line : node.known_lines("units"))
+  for (const std::string& line : fingerprint_lines(node, "units"))
     if (line.ends_with(kStartingUnit) && starts_with_any(line, {"k3s", "rke2", "k0s", "kubelet"}))
       return line.substr(0, line.find(' '));
   return {};

@@ -50,7 +50,7 @@ constexpr Nanos kReturnsByItselfMax = std::chrono::minutes(2);  // scaled
 
 bool runs_unit(const ClusterFacts& state, const std::string& node, const std::string& unit) {
   const NodeFacts* found = state.find(node);
-  return found != nullptr && contains(found->known_lines("units"), unit + " running");
+  return found != nullptr && contains(fingerprint_lines(*found, "units"), unit + " running");
 }
 
 void add_daemons(std::vector<FaultStep>& steps, const FaultStep& on_node, const ClusterFacts& state,

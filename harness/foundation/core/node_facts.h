@@ -64,8 +64,6 @@ struct NodeFacts {
   Fact<std::string> text(const std::string& section) const;
   Result<std::string> word(const std::string& section) const;  // without white space around it
   Fact<Argv> lines(const std::string& section) const;          // none is empty
-  // Only for a run's fingerprint, which is not whole if a section is unknown.
-  Argv known_lines(const std::string& section) const { return Unknowns().take({}, lines(section)); }
 };
 
 }  // namespace ernstfall

@@ -19,7 +19,7 @@ constexpr double kSevereLossPercent = 20;
 constexpr Nanos kSevereDelay = std::chrono::seconds(1);
 
 bool runs_any(const NodeFacts& node, std::initializer_list<std::string_view> units) {
-  return std::ranges::any_of(node.known_lines("units"),
+  return std::ranges::any_of(fingerprint_lines(node, "units"),
                              [&](const std::string& line) { return starts_with_any(line, units); });
 }
 

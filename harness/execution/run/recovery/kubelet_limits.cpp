@@ -16,7 +16,7 @@ constexpr Nanos kAskForTaintsEvery = std::chrono::seconds(15);
 std::set<std::string> pressure_taints(const ClusterFacts& state) {
   std::set<std::string> lines;
   for (const NodeFacts& node : state.nodes)
-    for (const std::string& line : node.known_lines("pressure")) lines.insert(line);
+    for (const std::string& line : fingerprint_lines(node, "pressure")) lines.insert(line);
   return lines;
 }
 
