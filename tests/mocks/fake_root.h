@@ -10,6 +10,7 @@
 
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/process/process.h"
+#include "tests/mocks/sourced_script.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall::testing_support {
@@ -49,14 +50,6 @@ class FakeRoot {
   }
 
  private:
-  // As it is embedded in the program.
-  static std::string with_sourced(const std::filesystem::path& file) {
-    std::string text;
-    for (const std::string& line : split(read_file(file).value(), '\n'))
-      text +=
-          line.starts_with(". .") ? with_sourced(file.parent_path() / line.substr(2)) : line + "\n";
-    return text;
-  }
   std::filesystem::path place(const std::string& path) const {
     return folder_.path().string() + path;
   }

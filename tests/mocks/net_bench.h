@@ -62,6 +62,7 @@ inline constexpr const char* kFakeNft = R"sh(case "$*" in
     cat >/dev/null
     [ ! -e "$W/no-ip-families" ] || { echo '/dev/stdin:1:1-2: Error: Could not process rule: Operation not supported' >&2; exit 1; } ;;
   '-f '*) cp "$2" "$W/table" ;;
+  'list tables') [ ! -e "$W/table" ] || sed -n '1s/ {$//p' "$W/table" ;;
   'list table '*) [ -e "$W/table" ] && echo 'ip saddr 192.0.2.2 counter packets 5 bytes 420 drop' ;;
   'delete table '*) rm "$W/table" ;;
 esac)sh";
@@ -81,9 +82,9 @@ class NetBench : public ::testing::Test {
       std::filesystem::create_directories(bench.path(std::string("module/") + module));
     bench.perl_tool("tc", std::string(kFakeTc));
     bench.tool("ip", R"sh(case "$*" in
-      '-o link show type ifb') ls "$W/net" | grep '^ef' ;;
+      '-o link show type ifb') ls "$W/net" | sed -n '/^ef/p' ;;
       '-o link show'*) n=1; for d in $(ls "$W/net"); do echo "$n: $d: <UP>"; done ;;
-      '-o route get 2001:'*) exit 2 ;;
+      '-o route get 2001:'*) echo 'RTNETLINK answers: Network is unreachable' >&2; exit 2 ;;
       '-o route get '*) echo "$4 dev eth0 src 192.0.2.1" ;;
       'link add '*) mkdir "$W/net/$3" ;;
       'link del '*) rmdir "$W/net/$3"; [ ! -e "$W/qdiscs" ] || sed -i "/^$3 /d" "$W/qdiscs" ;;

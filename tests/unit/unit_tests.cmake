@@ -98,6 +98,7 @@ unit_tests(analysis 30 ernstfall_reports ernstfall_process
                    analysis/plan analysis/run analysis/suite analysis/trend)
 unit_tests(reports 40 ernstfall_reports ernstfall_process LONG SuiteFolders.*)
 unit_tests(faults 110 ernstfall_faults ernstfall_process)
+unit_tests(node_scripts 500 ernstfall_faults ernstfall_process TIER default)
 unit_tests(inject 110 ernstfall_inject ernstfall_mocks)
 unit_tests(run 90 ernstfall_run ernstfall_rehearsal ernstfall_reports ernstfall_mocks
            FOLDERS execution/run)

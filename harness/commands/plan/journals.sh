@@ -2,7 +2,8 @@
 # journals: when this node booted and shut down, and when the resource $1 lost its peers, in seconds since 1970.
 export LC_ALL=C
 renice -n 10 -p $$ >/dev/null 2>&1
-log() { journalctl --quiet --no-pager --since=-730d "$@"; }
+. ../../foundation/node_scripts/checked.sh
+log() { must journalctl --quiet --no-pager --since=-730d "$@"; }
 
 # Without the right to read the system's journal, a user would see only their own.
 [ -n "$(log _PID=1 -n 1)" ] || exit 1
@@ -20,4 +21,5 @@ log -o export --output-fields=MESSAGE_ID MESSAGE_ID=f77379a8490b408bbe5f6940505a
   {peer = $5 == resource ? substr($6, 1, length($6) - 1) : "-"}
   / conn\( [A-Za-z]+ -> (NetworkFailure|Timeout|BrokenPipe) / {printf "lost %d %s\n", $1, peer}
   / conn\( (WFConnection -> WFReportParams|Connecting -> Connected) / {printf "back %d %s\n", $1, peer}'
+fail_if_any_has
 echo end

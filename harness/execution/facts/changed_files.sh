@@ -4,8 +4,11 @@
 
 newest() {
   mountpoint -q "$1" || return 1
-  timeout 4 find "$1" -xdev -type f -newerct "@$2" -printf '%C@ %P\n' |
-    sort -rn | head -n 5 | cut -d ' ' -f 2-
+  must_unless 'No such file' search_briefly "$@" | sort -rn | head -n 5 | cut -d ' ' -f 2-
+}
+# On a large volume, the newest of those that are found in time will do.
+search_briefly() {
+  timeout 4 find "$1" -xdev -type f -newerct "@$2" -printf '%C@ %P\n' || [ $? = 124 ]
 }
 
 tell changed newest "$1" "$2"

@@ -4,6 +4,6 @@
 
 echo '== missing'
 for path in "$@"; do
-  [ -e "$path" ] || case $(ls -dL "$path" 2>&1) in *'No such file'*) printf '%s\n' "$path" ;; esac
+  [ -e "$path" ] || case $(answers_up_to 2 ls -dL "$path" 2>&1) in *'No such file'*) printf '%s\n' "$path" ;; esac
 done
 whole

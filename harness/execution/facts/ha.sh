@@ -66,7 +66,7 @@ steps_without_record() {
   for step in "$steps"/*; do
     set -- "$step"/*/version
     [ ! -e "$1" ] || continue
-    copies=$(find "$step"/*/before "$step"/*/absent -type f 2>/dev/null)
+    copies=$(answers_up_to 1 find "$step"/*/before "$step"/*/absent -type f 2>/dev/null)
     [ -z "$copies" ] || echo "${step##*/}"
   done
 }
@@ -85,8 +85,10 @@ steps_of_release_110() {
 }
 
 tell_ha() {
+  begin_section
   units=$(ha_units 2>/dev/null)
   [ -z "$units" ] || printf '== ha-units\n%s\n' "$units"
+  end_section ha-units
   [ ! -d $steps ] || tell old-steps old_steps
   [ ! -d $steps ] || tell steps step_versions
   if has_unit corosync; then

@@ -2,8 +2,8 @@
 # holders: the processes that keep a volume from being unmounted.
 
 with_open_files() { # PLACE
-  find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 \( -lname "$1" -o -lname "$1/*" \) |
-    cut -d / -f 3 | sort -u
+  answers_up_to 1 find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 \
+    \( -lname "$1" -o -lname "$1/*" \) | cut -d / -f 3 | sort -u
 }
 
 # A container has the volume at a path of its own, where its open files do not show the place.

@@ -36,7 +36,7 @@ memory_errors() { # none where the board does not count them
 
 automatic_reboot() { apt-config dump Unattended-Upgrade::Automatic-Reboot && apt-config dump Unattended-Upgrade::Automatic-Reboot-Time; }
 
-virtualization() { systemd-detect-virt || [ $? = 1 ]; }
+virtualization() { kind=$(systemd-detect-virt); [ -n "$kind" ] && echo "$kind"; }
 
 reboot_required() { [ ! -e /run/reboot-required ] || echo yes; }
 
@@ -45,7 +45,7 @@ journal() { if [ -d /var/log/journal ]; then echo kept; else echo lost; fi; }
 # Not those of other machines, which may be away. BusyBox has no option for that.
 free_space() {
   said=$(timeout $((5 * time_scale)) df -lP"$1") || { command -v busybox >/dev/null && said=$(timeout $((5 * time_scale)) busybox df -P"$1"); } || return 1
-  printf '%s\n' "$said"
+  [ -n "$said" ] && printf '%s\n' "$said"
 }
 
 # Whole disks that say of themselves that they are dying; a disk that sleeps is left asleep. Each kind of disk has its own words
@@ -156,5 +156,5 @@ fi
 [ ! -d /var/backups/kubernetes ] || tell datastore-backup newest_file /var/backups/kubernetes
 tell_ha
 ! has_drbd || tell_containers
-tell time-sync timedatectl show -p NTPSynchronized --value
+tell time-sync never_silent timedatectl show -p NTPSynchronized --value
 whole

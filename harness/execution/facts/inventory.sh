@@ -7,16 +7,16 @@ tab=$(printf '\t')
 installed_packages() {
   if [ -s /var/lib/dpkg/status ]; then
     # shellcheck disable=SC2016 # the variables are dpkg's
-    dpkg-query -W -f '${db:Status-Status} ${binary:Package}\t${Version}\n' |
+    must_say dpkg-query -W -f '${db:Status-Status} ${binary:Package}\t${Version}\n' |
       sed -n '/^not-installed /d; /^config-files /d; s/^[^ ]* //p'
   elif [ -d /var/lib/pacman/local ]; then
-    pacman -Q | tr ' ' '\t'
+    must_say pacman -Q | tr ' ' '\t'
   elif [ -s /lib/apk/db/installed ]; then
     awk '/^P:/ {name = substr($0, 3)} /^V:/ {print name "\t" substr($0, 3)}' /lib/apk/db/installed
   elif [ -L /run/current-system ]; then
     echo "nixos$tab$(readlink /run/current-system)"
-  else
-    timeout $((10 * time_scale)) rpm -qa --qf '%{NAME}.%{ARCH}\t%{EVR}\n'
+  elif command -v rpm >/dev/null; then
+    must timeout $((10 * time_scale)) rpm -qa --qf '%{NAME}.%{ARCH}\t%{EVR}\n'
   fi
 }
 
@@ -27,12 +27,17 @@ files_of_units() { # UNIT...
 }
 
 setting_hashes() { # UNIT...
-  # shellcheck disable=SC2046 # a list of paths
-  find /etc/drbd.conf /etc/drbd.d /etc/drbd-reactor.toml /etc/drbd-reactor.d \
+  local path paths=''
+  for path in /etc/drbd.conf /etc/drbd.d /etc/drbd-reactor.toml /etc/drbd-reactor.d \
     /etc/corosync/corosync.conf /etc/keepalived /etc/rancher/*/config.yaml* \
     /etc/rancher/*/registries.yaml /etc/docker/daemon.json /etc/fstab /etc/default/grub \
     /etc/modprobe.d /etc/sysctl.conf /etc/sysctl.d /etc/nftables.conf /etc/apache2 /etc/nginx \
-    /etc/caddy /etc/haproxy /etc/opencloud $(files_of_units "$@") \
+    /etc/caddy /etc/haproxy /etc/opencloud $(files_of_units "$@"); do
+    [ ! -e "$path" ] || paths="$paths $path"
+  done
+  [ -n "$paths" ] || return 0
+  # shellcheck disable=SC2086 # a list; a link may lead to nothing, or to a folder
+  must_unless 'No such file|Is a directory' find $paths \
     ! -name '*.log' \( -type f -o -type l \) -exec sha256sum {} +
 }
 
@@ -40,7 +45,8 @@ setting_hashes() { # UNIT...
 programs_of_units() { # UNIT...
   [ $# = 0 ] || systemctl show -p ExecStart --value -- "$@" |
     sed -n 's/^{ path=\([^ ]*\) .*/\1/p' | while read -r program; do
-    TZ=UTC0 stat -L -c "%n$tab%s bytes of %.19y" "$(command -v "$program")"
+    export TZ=UTC0
+    stat -L -c "%n$tab%s bytes of %.19y" "$(command -v "$program")"
   done
 }
 
@@ -53,14 +59,14 @@ container_images() { # CONTAINER...
 
 # shellcheck disable=SC2086 # both are lists
 tell_inventory() { # UNITS CONTAINERS
-  echo '== packages'
+  next_section packages
   installed_packages
-  echo '== machine-id'
+  next_section machine-id
   cat /etc/machine-id
-  echo '== setting-hashes'
+  next_section setting-hashes
   setting_hashes $1
-  echo '== programs'
+  next_section programs
   programs_of_units $1
-  echo '== container-images'
+  next_section container-images
   container_images $2
 } 2>/dev/null </dev/null

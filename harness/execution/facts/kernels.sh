@@ -135,7 +135,8 @@ next_kernel() {
     [ -n "$release" ] || { echo "the release of a kernel in /boot cannot be told" >&2; return 1; }
     version=$(modinfo -k "$release" -F version drbd 2>&1) || case $version in
       *nvalid\ option* | *nrecognized\ option* | *not\ found) echo "modinfo does not tell of other kernels" >&2; return 1 ;;
-      *) version= ;;
+      *'not found'*) version= ;;
+      *) echo "$version" >&2; return 1 ;;
     esac
     said="$release ${version%%[!0-9.]*}"
     case $majors in *" ${version%%.*}. "*) ;; *) majors="$majors${version%%.*}. " ;; esac

@@ -6,6 +6,15 @@
 . ../../foundation/node_scripts/thin_pools.sh
 . ../../foundation/node_scripts/kubelet.sh
 
+# By its status, mountpoint says no in the same way as it fails.
+is_mounted() { # PLACE
+  case $(mountpoint "$1" 2>&1) in
+    *' is a mountpoint') ;;
+    *' is not a mountpoint' | *'No such file'* | *'Permission denied'*) false ;;
+    *) note_failure 1 "mountpoint $1" ;;
+  esac
+}
+
 of_file_system() { timeout $((5 * time_scale)) stat -f -c "$2" "$1"; } # MOUNT FORMAT
 
 # "SIZE FREE EVICTS COLLECTS" in bytes, then "ALL FREE EVICTS" in inodes; 0 where no kubelet watches.
@@ -49,7 +58,7 @@ capped_memory() { # CGROUP NAME: "LIMIT USED NAME"
 capped_services() { # UNITS MOUNT...: those units, and the containers that have a volume
   for unit in $1; do capped_memory "$(systemctl show -p ControlGroup --value "$unit")" "$unit"; done
   shift
-  devices=$(for mount; do ! mountpoint -q "$mount" || echo " $(mountpoint -d "$mount") "; done)
+  devices=$(for mount; do ! is_mounted "$mount" || echo " $(must_say mountpoint -d "$mount") "; done)
   [ -n "$devices" ] || return 0
   for task in /var/run/k3s/containerd/*.v2.task/k8s.io/* /var/run/containerd/*.v2.task/k8s.io/*; do
     pid=$(cat "$task/init.pid" 2>/dev/null) && grep -qsF "$devices" "/proc/$pid/mountinfo" || continue
@@ -72,7 +81,7 @@ tell system-mounts system_mounts
 system_mounts | awk '{print NR - 1, $0}' | while read -r index mount; do tell "system-$index" file_system "$mount"; done
 number=0
 for mount; do
-  ! mountpoint -q "$mount" || tell "volume-$number" file_system "$mount"
+  ! is_mounted "$mount" || tell "volume-$number" file_system "$mount"
   number=$((number + 1))
 done
 tell memory memory

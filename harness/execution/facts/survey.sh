@@ -11,7 +11,7 @@
 # "192.0.2.11/24": on any interface. Left out is what changes by itself, and IPv6 that nothing new begins with, as keepalived
 # adds it. A second address of a network may move to another node: it is said to be in none.
 addresses() {
-  said=$(ip -o addr show scope global) || return 1
+  said=$(never_silent ip -o addr show scope global) || return 1
   printf '%s\n' "$said" | awk '!/ (temporary|deprecated|tentative)[ \\]/ {if (/ secondary /) sub("/.*", "/32", $4); print $4}'
 }
 # Where this connection arrived.
@@ -63,7 +63,7 @@ promoters() {
 }
 # "cloud.service srv-cloud.mount /srv/files": the units and paths that each listener's unit needs.
 needs() {
-  listeners | cut -d ' ' -f 2 | sort -u | grep '[.]service$' | while read -r unit; do
+  must listeners | cut -d ' ' -f 2 | sort -u | grep '[.]service$' | while read -r unit; do
     echo "$unit $(systemctl show -p Requires,BindsTo,RequiresMountsFor --value "$unit" 2>/dev/null | tr '\n' ' ')"
   done
   true
@@ -71,8 +71,9 @@ needs() {
 # "srv-cloud.mount promote.service": the mount units that there are, each with the services that it starts.
 mounts() {
   # With --type in place of the pattern, systemd would first work out the state of every unit.
-  systemctl list-unit-files --no-legend --plain '*.mount' | while read -r unit rest; do
-    echo "$unit $(systemctl show -p Requires --value "$unit" | tr ' ' '\n' | grep '[.]service$' | tr '\n' ' ')"
+  must_unless '' systemctl list-unit-files --no-legend --plain '*.mount' | while read -r unit rest; do
+    case $unit in *@.mount) continue ;; esac
+    echo "$unit $(systemctl show -p Requires --value -- "$unit" | tr ' ' '\n' | grep '[.]service$' | tr '\n' ' ')"
   done
 }
 # "443 nginx.service 0.0.0.0": who waits for users, or for Prometheus' questions, and at which of its addresses.
@@ -93,7 +94,7 @@ certificate_names() {
   true
 }
 
-tell name uname -n
+tell name never_silent uname -n
 tell addresses addresses
 tell reached reached
 ! command -v drbdadm >/dev/null || tell resources resources

@@ -3,4 +3,6 @@
 # shellcheck disable=SC2154 # time_scale comes from node.sh
 
 dm() { timeout $((20 * time_scale)) dmsetup --noudevsync "$@"; }
-dm_field() { dm info -c --noheadings -o "$1" "$2" 2>/dev/null | tr -d ' '; } # FIELD NAME
+# These print nothing for a device that is not there.
+dm_ask() { must_unless 'not exist|not found|No such' dm "$@"; }
+dm_field() { never_silent dm_ask info -c --noheadings -o "$1" "$2" | tr -d ' '; } # FIELD NAME

@@ -33,7 +33,7 @@ confirm() {
   [ $frozen -gt 0 ] || no "every group that was to be frozen is gone"
   before=$(used); sleep 1; after=$(used)
   [ "$before" = "$after" ] || no "what is frozen has used $((after - before)) us of CPU in a second"
-  n=$(while read -r c; do find "$c" -name cgroup.procs -exec cat {} +; done <"$keep/groups" | wc -l)
+  n=$(while read -r c; do processes_in "$c"; done <"$keep/groups" | wc -l)
   say "$frozen groups with $n processes are frozen, and used no CPU for a second"
 }
 

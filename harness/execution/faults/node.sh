@@ -1,6 +1,6 @@
 #!/bin/sh
 # node: what the program of a fault finds on its node. The program has five functions, and plan_scripts() has one of them
-# called with the arguments of the plan, under `sh`, without `set -e`:
+# called with the arguments of the plan, under `sh`. checked.sh takes the place of `set -e`:
 #
 #   ready    read-only; says no when the fault cannot or must not be applied here; "price TEXT" is shown before the run
 #   apply    may fail in the middle; whatever it adds carries the mark
@@ -12,6 +12,7 @@
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 in_docker() { [ -n "${ERNSTFALL_IN_DOCKER:-}" ]; }
 if in_docker; then PATH=$PATH:/bin/aux; fi # K3s' image has nft there
+. ../../foundation/node_scripts/checked.sh
 time_scale=${time_scale:-1} # of the cluster file: it multiplies every time limit
 start_at= # the moment at which to begin is no argument of the fault
 case $1 in at:*) start_at=${1#at:}; shift ;; esac
@@ -24,7 +25,7 @@ keep=/run/ernstfall/$token
 
 # How something was seen; or what is there instead.
 say() { printf '%s\n' "$*"; }
-no() { printf '%s\n' "$*" >&2; exit 1; }
+no() { printf '%s\n' "$*${has_failed:+, or a failed command makes it seem so}" >&2; exit 1; }
 # All that keeps a fault known on the node but its timer. The unit that undoes it at boot goes last, and only when the disk
 # has the rest: where the power fails in the middle, it finishes this.
 forget() {
@@ -52,6 +53,7 @@ begin() {
       sleep "$((left / 1000000000)).$(printf %09d $((left % 1000000000)))"
     fi
   fi
+  fail_if_any_has # what the undo has to know may be incomplete
   # Never after the undo, which may have overtaken us: whoever makes this file first decides.
   set -C
   { echo "$$ $boot" >"$keep/turn"; } 2>/dev/null || no "not applied: its undo has begun already"
@@ -63,9 +65,15 @@ need() { # TOOL PACKAGE
 }
 
 own_kernel() {
-  kind=$(systemd-detect-virt --container 2>/dev/null)
-  [ "${kind:-none}" = none ] || no "the node is a container ($kind), and the fault would hit the machine that it runs on"
+  command -v systemd-detect-virt >/dev/null || return 0
+  kind=$(systemd-detect-virt --container)
+  [ -n "$kind" ] || no "systemd-detect-virt does not tell whether the node is a container"
+  [ "$kind" = none ] || no "the node is a container ($kind), and the fault would hit the machine that it runs on"
 }
+
+# Control groups and processes come and go while they are searched.
+search() { must_unless 'No such|not supported' find "$@"; }
+processes_in() { search "$1" -name cgroup.procs -exec cat {} +; } # CONTROL-GROUP
 
 # Prints one process of each network namespace. lsns prints none if any process ends while it reads.
 network_pids() {
@@ -102,7 +110,7 @@ end_apply() { # before the undo: an apply that has not begun never will; one tha
 take_turn() {
   [ -d "$keep" ] || return 0
   exec 9>"$keep/lock"
-  flock 9
+  must flock 9
   [ -d "$keep" ] || exit 0 # whoever had the turn has undone it, and removed what was kept
   end_apply
 }

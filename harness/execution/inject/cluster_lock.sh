@@ -4,6 +4,7 @@
 # $1 take | put-off | release; $2 owner; $3 seconds. flock: two harnesses may ask at the same
 # moment.
 export LC_ALL=C
+. ../../foundation/node_scripts/checked.sh
 main() {
   umask 077
   mkdir -p /run/ernstfall-lock || exit 1

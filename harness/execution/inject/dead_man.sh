@@ -35,7 +35,7 @@ prepare() {
 # $1: seconds; $2: yes when it has to work after a reboot. The three files are written by then.
 arm() {
   if in_docker; then start_countdown "$1"; return; fi
-  sync "$keep/undo" "$keep/undone" "$keep/fire" 2>/dev/null
+  sync "$keep/undo" "$keep/undone" "$keep/fire"
   if [ "$2" = yes ]; then
     unit=/etc/systemd/system/$mark-boot.service
     wants=/etc/systemd/system/multi-user.target.wants
@@ -90,5 +90,6 @@ fire() {
   log "$token undone by its dead-man at $(date -u +%FT%TZ)"
   forget
   systemctl stop "$mark.timer" 2>/dev/null
+  has_failed= # systemd would start this again for ever, although its file is gone
   exit 0
 }

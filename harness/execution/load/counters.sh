@@ -1,6 +1,7 @@
 #!/bin/sh
 # counters: what this node has done since its boot, as lines of "KIND NAME NUMBER...". Only reads.
 export LC_ALL=C
+. ../../foundation/node_scripts/checked.sh
 awk '{print "time s", $1}' /proc/uptime
 # Time that the hypervisor took away counts as busy: the node could not have used it.
 awk '$1 == "cpu" {printf "processor ticks %.0f %.0f\n", $2 + $3 + $4 + $7 + $8 + $9, $5 + $6}' /proc/stat

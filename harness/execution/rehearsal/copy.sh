@@ -10,7 +10,7 @@ one_line() { grep . | head -n "$1" | tr -s '\n\t ' ' '; }
 still_valid() {
   [ ! -e "$keep/over" ] || no "$(cat "$keep/over")"
   [ -d "$room" ] || no "the copy is gone"
-  why=$(sh "$keep/watch" look "$keep" "$res" "$mark")
+  why=$(sh "$keep/watch" look "$keep" "$res" "$mark") || no "the copy cannot be examined"
   [ -z "$why" ] || no "$why"
 }
 # Either the undo finds this process and kills it, or this process finds the undo and does not begin.
@@ -71,19 +71,20 @@ hash_files() { # BYTES [FOLDER]
   where=$room/copy
   if [ -n "$2" ]; then
     for depth in 3 5 7; do
-      where=$(find "$room/copy" -maxdepth $depth -type d -name "$2" -print -quit)
+      where=$(must find "$room/copy" -maxdepth $depth -type d -name "$2" -print -quit)
       [ -z "$where" ] || break
     done
   fi
-  [ -z "$where" ] || find "$where" -type f -size "$1c" -mtime -2 -exec sha256sum {} + | tr -d '\134' | cut -c 1-64
+  [ -z "$where" ] || must find "$where" -type f -size "$1c" -mtime -2 -exec sha256sum {} + | tr -d '\134' | cut -c 1-64
 }
 
 check_file_system() { # TYPE
   type=$1
   end_service
   find_file_system
-  findmnt -rn -o TARGET --source "$volume" | tac | while read -r target; do umount "$(env printf %b "$target")"; done
-  ! findmnt --source "$volume" >/dev/null || no "the copy is still mounted"
+  must_unless '' findmnt -rn -o TARGET --source "$volume" | tac |
+    while read -r target; do umount "$(env printf %b "$target")"; done
+  ! must_unless '' findmnt --source "$volume" >/dev/null || no "the copy is still mounted"
   case $type in
     ext*) need e2fsck e2fsprogs; set -- e2fsck -fn ;;
     xfs) need xfs_repair xfsprogs; set -- xfs_repair -n ;;

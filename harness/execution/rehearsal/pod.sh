@@ -62,7 +62,7 @@ image_identity() { # NAME, or "ENGINE NAME"
     return ;;
   esac
   keep=$(mktemp -d) || exit
-  trap 'rm -r "$keep"' EXIT
+  trap 'rm -r "$keep"; fail_if_any_has' EXIT
   find_runtime
   digest_of "$1"
 }

@@ -5,7 +5,7 @@
 
 every_resource() {
   command -v drbdsetup >/dev/null || { echo 'DRBD runs here, but drbdsetup is not installed (package drbd-utils)' >&2; return 1; }
-  $sudo drbdsetup events2 --now --statistics
+  never_silent $sudo drbdsetup events2 --now --statistics
 }
 # Who starts, stops and promotes resources, besides people.
 managers() { for unit in pacemaker drbd-reactor; do [ "$(systemctl is-active $unit)" != active ] || echo "$unit"; done; }

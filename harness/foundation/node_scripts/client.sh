@@ -1,6 +1,7 @@
 #!/bin/sh
 # client: kubectl, with the key that lies on a control node for root.
 # shellcheck disable=SC2046 # lists are split into words
+. ./checked.sh
 . ./kubernetes.sh
 
 find_kubernetes
@@ -10,8 +11,10 @@ kube() { # SECONDS WORDS...
   seconds=$(($1 * ${time_scale:-1}))
   shift
   cache=$(mktemp -d /run/kubectl.XXXXXX 2>/dev/null) || cache=/dev/null
-  timeout "$seconds" $(kubernetes_client) --kubeconfig "$kubeconfig" --cache-dir="$cache" --request-timeout="${seconds}s" "$@"
+  local check=
+  [ "$1 ${2:-}" != 'get --raw' ] || check=never_silent
+  $check timeout "$seconds" $(kubernetes_client) --kubeconfig "$kubeconfig" --cache-dir="$cache" --request-timeout="${seconds}s" "$@"
   answer=$?
-  [ "$cache" = /dev/null ] || rm -rf "$cache"
+  [ "$cache" = /dev/null ] || command rm -rf "$cache"
   return $answer
 }

@@ -5,12 +5,14 @@
 # Its arguments, one a line, and its configuration files. Fails where no kubelet is set up.
 read_kubelet_settings() (
   find_kubernetes
-  arguments=$(grep -lsx kubelet /proc/[0-9]*/comm | while read -r comm; do tr '\0' ' ' <"${comm%/*}/cmdline"; done)
+  arguments=$(grep -lsx kubelet /proc/[0-9]*/comm | while read -r comm; do cat "${comm%/*}/cmdline"; done | tr '\0' ' ')
   [ -n "$kubernetes$arguments" ] || exit 1
   arguments=$(printf '%s\n%s\n' "$arguments" "$kubernetes_settings" | sed -E 's/--([a-z-]+) ([^-])/\1=\2/g; s/ (--)?/\n/g; /^config=/d; s/^kubelet-arg=//')
   printf '%s\n' "distribution=$kubernetes" "data-dir=$kubernetes_data/agent" "$arguments"
   printf '%s\n' /var/lib/kubelet/config.yaml "$kubernetes_data/agent/etc/kubelet.conf.d" "$(echo "$arguments" | sed -nE 's/^config(-dir)?=//p')" |
-    while read -r path; do [ -z "$path" ] || awk 1 "$path" || awk 1 "$path"/*.conf; done 2>/dev/null
+    while read -r path; do
+      if [ -d "$path" ]; then awk 1 "$path"/*.conf; elif [ -n "$path" ]; then awk 1 "$path"; fi
+    done 2>/dev/null
   true
 )
 

@@ -6,7 +6,7 @@
 # Most clusters have few of these kinds, and each kubectl costs a small node seconds.
 if_installed() { # GROUP/VERSION/KIND
   case $groups in *"\"${1%/*}\""*) ;; *APIGroupList*) return 0 ;; esac
-  api "/apis/$1" || true
+  must_unless NotFound api "/apis/$1" || true
 }
 # The objects of Argo CD and Flux. A silent API is not waited for once more.
 first_installed() { # GROUP/VERSION/KIND...
@@ -85,5 +85,5 @@ service-accounts ServiceAccount /api/v1/namespaces/$1/serviceaccounts
 config-maps ConfigMap /api/v1/namespaces/$1/configmaps
 quotas ResourceQuota /api/v1/namespaces/$1/resourcequotas
 END
-  [ "$(id -u)" != 0 ] || tell secret-names get secrets -o name "--namespace=$1"
+  [ "$(must_say id -u)" != 0 ] || tell secret-names get secrets -o name "--namespace=$1"
 }

@@ -9,6 +9,7 @@ refused_write() { # MOUNT SECONDS: why a block does not reach the volume; nothin
   local file="$1/.ernstfall-write-$$" said="/run/ernstfall-write-$$" tries=$(($2 * 10)) line why='' time ended
   command -v dd >/dev/null && : >"$said" && : >"$said.ended" || return 0
   (
+    unset -f stat rm touch # these fail with the volume, which is the answer
     # The folder is the owner's: its time stays as it was.
     time=$(stat -c %y "$1")
     # Earlier ones too: a cluster manager that unmounts the volume may have killed their writer.
@@ -27,7 +28,7 @@ refused_write() { # MOUNT SECONDS: why a block does not reach the volume; nothin
     while read -r line; do
       case $line in *' records '* | *' copied, '*) ;; *': '*) why=${line##*: }; break ;; esac
     done <"$said"
-    case $why in
+    case ${why:=the write has failed} in
       'No space left on device' | 'Disk quota exceeded') ;;
       'Operation not permitted' | 'Permission denied') ;; # of this folder, not of the volume
       *) echo "$why" ;;

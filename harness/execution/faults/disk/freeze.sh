@@ -8,7 +8,7 @@ ready() {
   mount_ready
   mount_writable
   need fsfreeze util-linux
-  part=$(node_part_on "$(mountpoint -d "$mount")")
+  part=$(node_part_on "$(must_say mountpoint -d "$mount")")
   [ -z "$part" ] || no "$part of the node itself is on that file system: nothing could undo the fault"
 }
 
@@ -40,7 +40,7 @@ confirm() {
 # One that is not frozen says so, and that is fine. Mounted elsewhere or not at all: it was thawed before.
 undo() {
   [ -e "$keep/frozen" ] || exit 0
-  mountpoint -q "$mount" || exit 0
+  [ -n "$(line_of_mount)" ] || exit 0
   why=$(timeout $((60 * time_scale)) fsfreeze --unfreeze "$mount" 2>&1) || case $why in
     *'Invalid argument'*) ;;
     *) no "$mount cannot be thawed: $why" ;;
@@ -51,7 +51,7 @@ undo() {
 }
 
 undone() {
-  if ! mountpoint -q "$mount"; then say "$mount is not mounted any more"; exit 0; fi
+  if [ -z "$(line_of_mount)" ]; then say "$mount is not mounted any more"; exit 0; fi
   [ -z "$(new_file $((50 * time_scale)))" ] || no "a new file in $mount still waits"
   [ -e "$mount/.ernstfall-$token.probe" ] || no "a file cannot be made in $mount"
   rm -f "$mount/.ernstfall-$token.probe"

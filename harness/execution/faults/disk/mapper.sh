@@ -7,8 +7,9 @@
 # $1 device; $2 target, or "suspend"; $3 module; $4... of the fault
 # Nothing here reads or syncs the device without a time limit: it may hang.
 device=$1 target=$2 module=$3
-field() { dm_field "$1" "$name"; }
-find_name() { name=$(dm info -c --noheadings -o name "$device" 2>/dev/null); [ -n "$name" ]; }
+field() { must_say dm_field "$1" "$name"; }
+is_there() { [ -n "$(dm_field name "$name")" ]; }
+find_name() { name=$(dm_field name "$device"); [ -n "$name" ]; }
 # One block from a place that is not always the same, past every cache.
 read_once() { # SECONDS
   sectors=$(cat "/sys/dev/block/$(field major):$(field minor)/size")
@@ -31,7 +32,7 @@ ready() {
   find_name || no "$device is not a device-mapper device: its table cannot be changed while it is in use"
   [ "$(field suspended)" = Active ] || no "$device is suspended already"
   [ "$(field tables_loaded)" != Both ] && [ "$(field tables_loaded)" != Inactive ] || no "$device has a second table loaded: somebody is changing it"
-  strange=$(dm table "$name" | awk '$3 != "linear" {print $3; exit}')
+  strange=$(must_say dm table "$name" | awk '$3 != "linear" {print $3; exit}')
   [ -z "$strange" ] || no "$device has a table of kind \"$strange\": only linear ones can be wrapped"
   [ "$target" = suspend ] || dmsetup targets | grep -q "^$target " || modprobe -qn "$module" || no "this kernel has no $module"
   need_direct_read "$device"
@@ -65,13 +66,14 @@ apply() {
 # volume, or bypass its snapshot.
 is_wrapped() { # [--inactive]
   now=$(dm table "$@" "$name") || no "the table of $name cannot be read"
+  [ -n "$now" ] || [ $# -gt 0 ] || no "$name has no table"
   say "$now" | awk -v target="$target" '$3 == target {ours = 1} END {exit !ours}'
 }
 
 undo() {
   [ -s "$keep/table" ] || exit 0
   name=$(cat "$keep/name")
-  dm info "$name" >/dev/null 2>&1 || exit 0
+  is_there || exit 0
   if is_wrapped || is_wrapped --inactive; then
     dm load "$name" "$keep/table" || no "dmsetup does not take the old table of $name"
   fi
@@ -84,7 +86,7 @@ undo() {
 undone() {
   if [ ! -s "$keep/table" ]; then say "no change is noted that would have to be taken back"; exit 0; fi
   name=$(cat "$keep/name")
-  if ! dm info "$name" >/dev/null 2>&1; then say "$name is gone"; exit 0; fi
+  if ! is_there; then say "$name is gone"; exit 0; fi
   [ "$(field suspended)" = Active ] || no "$name is suspended"
   ! is_wrapped || no "the table of $name is: $(dm table "$name" | head -n 1)"
   case $(field tables_loaded) in *Both*|*Inactive*) no "$name has a second table loaded" ;; esac

@@ -27,7 +27,9 @@ mount_ready() {
     case $source in /dev/loop*) ;; *) own_kernel ;; esac
     [ -b "$source" ] || no "$mount is a $fstype of \"$source\", not a file system on a block device"
   fi
-  [ -z "$(ls -d "$mount"/.ernstfall-* 2>/dev/null)" ] || no "a file of an earlier fault is in $mount: ernstfall heal removes it"
+  for earlier in "$mount"/.ernstfall-*; do
+    [ ! -e "$earlier" ] || no "a file of an earlier fault is in $mount: ernstfall heal removes it"
+  done
 }
 mount_writable() {
   case ",$options," in *,ro,*) no "$mount is mounted read-only" ;; esac

@@ -6,9 +6,14 @@
 drbd_disk() { timeout $((10 * time_scale)) drbdadm dstate "$1" 2>/dev/null | head -n 1 | cut -d / -f 1; }
 drbd_disks() { # RESOURCE DISK, line by line; nothing without DRBD
   command -v drbdadm >/dev/null 2>&1 || return 0
-  for r in $(timeout $((10 * time_scale)) drbdadm sh-resources 2>/dev/null); do
-    for d in $(timeout $((10 * time_scale)) drbdadm sh-ll-dev "$r" 2>/dev/null); do echo "$r $d"; done
+  for r in $(ask_drbd_files sh-resources); do
+    for d in $(never_silent ask_drbd_files sh-ll-dev "$r"); do echo "$r $d"; done
   done
+}
+# A node may have the tools and no resource, or the file of one that only other nodes run.
+ask_drbd_files() {
+  must_unless 'no resources defined|Can not open|not defined|diskless' \
+    timeout $((10 * time_scale)) drbdadm "$@"
 }
 # Attaches the resources in $keep/drbd again that dropped their disk. DRBD notices some time after the last error, so it is asked
 # until two answers are good.
@@ -34,10 +39,11 @@ drbd_attached() { # no, while one of them has none
 node_part_on() { # MAJOR:MINOR: which part of the node itself is on that device; without it our undo could not work
   for at in / /usr /etc /var /var/lib /var/log /run /tmp swap; do
     if [ $at = swap ]; then below=$(awk 'NR > 1 && $1 ~ "^/dev/" {print $1}' /proc/swaps)
-    else below=$(findmnt -nvo SOURCE "$at" 2>/dev/null); fi
+    elif [ -e $at ]; then below=$(must_say findmnt -nvo SOURCE --target $at)
+    else continue; fi
     for d in $below; do
       [ -b "$d" ] || continue
-      ! lsblk -nrso MAJ:MIN "$d" 2>/dev/null | tr -d ' ' | grep -qx "$1" || { echo "$at"; return 0; }
+      ! must_say lsblk -nrso MAJ:MIN "$d" | tr -d ' ' | grep -qx "$1" || { echo "$at"; return 0; }
     done
   done
 }

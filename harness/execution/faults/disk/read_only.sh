@@ -9,7 +9,7 @@ ready() {
   mount_writable
   need perl perl-base
   device=$(stat -c %d "$mount")
-  writer=$(perl -e 'my $device = shift;
+  writer=$(must perl -e 'my $device = shift;
     for my $fd (glob "/proc/[0-9]*/fd/*") {
       my @s = stat $fd or next;
       next unless $s[0] == $device && -f _;
@@ -49,7 +49,7 @@ undo() {
   [ -s "$keep/line" ] || exit 0
   now=$(line_of_mount)
   [ -n "$now" ] || exit 0
-  rm -f "$mount/.ernstfall-$token.probe" 2>/dev/null
+  [ ! -e "$mount/.ernstfall-$token.probe" ] || rm -f "$mount/.ernstfall-$token.probe"
   [ "$now" != "$(cat "$keep/line")" ] || exit 0
   source=$(awk '{print $1}' "$keep/line")
   options=$(awk '{print $4}' "$keep/line")

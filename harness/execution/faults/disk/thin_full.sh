@@ -3,6 +3,7 @@
 # shellcheck disable=SC2046 # lists are split into words
 . ./owners.sh
 . ../direct_io.sh
+. ../device_mapper.sh
 
 # $1 a pool or a volume (vg0/pool, /dev/vg0/data), or a mount point; $2 bytes that may be written
 # The kernel's line of a pool: start, length, thin-pool, transaction, used/all of metadata (4 KiB
@@ -10,7 +11,7 @@
 export LVM_SUPPRESS_FD_WARNINGS=1
 lvm_says() { timeout $((60 * time_scale)) "$@" --noheadings --nosuffix --units b 2>/dev/null; }
 lvm_why() { timeout $((60 * time_scale)) "$@" 2>&1 >/dev/null | tail -n 1 | sed 's/^ *//'; }
-of_pool() { lvm_says lvs -o "$1" "$vg/$pool" | tr -d ' []'; }
+of_pool() { must lvm_says lvs -o "$1" "$vg/$pool" | tr -d ' []'; }
 dm_name() { printf '%s-%s' "$(echo "$1" | sed 's/-/--/g')" "$(echo "$2" | sed 's/-/--/g')"; }
 know_pool() { # VG/POOL
   vg=${1%%/*} pool=${1#*/} base=$(dm_name "${1%%/*}" "${1#*/}")
@@ -32,18 +33,21 @@ find_pool() { # of a pool, a volume in it, or a mount point
 }
 mapped() { # the name under which the kernel has the pool: with thin volumes in it, LVM adds a layer
   for n in "$base-tpool" "$base"; do
-    [ -z "$(timeout $((20 * time_scale)) dmsetup status --target thin-pool "$n" 2>/dev/null)" ] || { echo "$n"; return 0; }
+    [ -z "$(dm_ask status --target thin-pool "$n")" ] || { echo "$n"; return 0; }
   done
   return 1
 }
-pool_line() { n=$(mapped) && timeout $((20 * time_scale)) dmsetup status --target thin-pool "$n"; }
+pool_line() { n=$(mapped) && must_say dm status --target thin-pool "$n"; }
 data_free() { pool_line | awk 'split($6, b, "/") == 2 {printf "%.0f", b[2] - b[1]}'; }
 data_all() { pool_line | awk 'split($6, b, "/") == 2 {printf "%.0f", b[2]}'; }
-block_bytes() { timeout $((20 * time_scale)) dmsetup table "$(mapped)" | awk '$3 == "thin-pool" {printf "%.0f", $6 * 512}'; }
+block_bytes() { must_say dm table "$(mapped)" | awk '$3 == "thin-pool" {printf "%.0f", $6 * 512}'; }
 pool_mode() { pool_line | awk '{print (NF < 8 ? tolower($4) : $8)}'; }
 drbd_in_it() { # the resources of DRBD whose data is in the pool
   drbd_disks | while read -r r d; do
-    [ "$(lvm_says lvs --separator / -o vg_name,pool_lv "$d" </dev/null | tr -d ' []')" != "$vg/$pool" ] || echo "$r"
+    # lvs ends with 5 for a disk that is none of its volumes.
+    in_pool=$(never_silent lvm_says lvs --separator / -o vg_name,pool_lv "$d" </dev/null) ||
+      [ $? = 5 ] || note_failure 1 "lvs $d"
+    [ "$(say "$in_pool" | tr -d ' []')" != "$vg/$pool" ] || echo "$r"
   done | sort -u
 }
 marked() { # the volume groups that have a volume of this fault
@@ -62,9 +66,9 @@ ready() {
   [ "$(mapped)" = "$base-tpool" ] || no "no volume in the thin pool $vg/$pool is active: nobody would notice"
   [ "$(pool_mode)" = rw ] || no "the thin pool $vg/$pool is $(pool_mode) already"
   case $(pool_line) in *needs_check*) no "the thin pool $vg/$pool needs a repair" ;; esac
-  old=$(lvm_says lvs -o lv_name -S "vg_name=$vg && lv_name=~^ernstfall-" | tr -d ' ')
+  old=$(must lvm_says lvs -o lv_name -S "vg_name=$vg && lv_name=~^ernstfall-" | tr -d ' ')
   [ -z "$old" ] || no "a volume of an earlier fault is in $vg: ernstfall heal removes it"
-  on=$(timeout $((20 * time_scale)) dmsetup info -c --noheadings -o major,minor --separator : "$(mapped)" | tr -d ' ')
+  on=$(must_say dm info -c --noheadings -o major,minor --separator : "$(mapped)" | tr -d ' ')
   part=$(node_part_on "$on")
   [ -z "$part" ] || no "$part of the node is in the thin pool $vg/$pool: our undo could not work either"
   for r in $(drbd_in_it); do
@@ -145,11 +149,11 @@ undo() {
   done
   [ -s "$keep/pool" ] || exit 0
   know_pool "$(cat "$keep/pool")"
-  held() { [ "$(timeout $((20 * time_scale)) dmsetup info -c --noheadings -o suspended "$(mapped)" 2>/dev/null | tr -d ' ')" = Suspended ]; }
+  held() { n=$(mapped) && [ "$(must_say dm_field suspended "$n")" = Suspended ]; }
   # For moments that is LVM at work; longer, one that was interrupted.
   i=0
   while held && [ $i -lt $((10 * time_scale)) ]; do sleep 1; i=$((i + 1)); done
-  if held; then timeout $((20 * time_scale)) dmsetup resume "$(mapped)"; fi
+  if held; then must timeout $((20 * time_scale)) dmsetup resume "$(mapped)"; fi
   drbd_attach
 }
 
@@ -163,7 +167,7 @@ undone() {
   [ -n "$percent" ] && mapped >/dev/null || no "the thin pool $vg/$pool is not there: what the fault left in it cannot be seen"
   case $(pool_line) in *needs_check*) no "the thin pool $vg/$pool needs a repair: lvconvert --repair" ;; esac
   if [ "$(data_free)" != 0 ] && [ "$(pool_mode)" != rw ]; then no "the thin pool $vg/$pool is $(pool_mode), with $(data_free) blocks free"; fi
-  [ "$(timeout $((20 * time_scale)) dmsetup info -c --noheadings -o suspended "$(mapped)" | tr -d ' ')" = Active ] || no "the thin pool $vg/$pool is suspended"
+  [ "$(dm_field suspended "$(mapped)")" = Active ] || no "the thin pool $vg/$pool is suspended"
   drbd_attached
   say "$percent % of $vg/$pool are used, and it takes writes"
 }

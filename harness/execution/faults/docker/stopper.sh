@@ -7,16 +7,17 @@
 running_targets() {
   for pid in $(grep -lsE '^State:\s+[RSD]' /proc/[0-9]*/status | cut -d / -f 3); do
     [ "$pid" != 1 ] && is_target "$pid" || continue
-    variables=$(tr '\0' ' ' 2>/dev/null <"/proc/$pid/environ") || continue
+    variables=$({ cat "/proc/$pid/environ" 2>/dev/null || echo unread=; } | tr '\0' ' ')
+    case $variables in *ERNSTFALL_IN_DOCKER=* | *unread=) continue ;; esac
     # One that has ended meanwhile shows neither variables nor arguments.
-    case $variables in *ERNSTFALL_IN_DOCKER=*) ;; *) ! grep -qs . "/proc/$pid/cmdline" || echo "$pid" ;; esac
+    ! grep -qs . "/proc/$pid/cmdline" || echo "$pid"
   done
 }
 still_stopped() {
   [ ! -e "$keep/stopped" ] || sort -u "$keep/stopped" | while read -r pid; do ! grep -qsE '^State:\s+T' "/proc/$pid/status" || echo "$pid"; done
 }
 can_stop() {
-  [ "$(readlink /proc/1/ns/mnt)" = "$(readlink /proc/self/ns/mnt)" ] || no "the container sees the host's processes, and the fault would freeze them"
+  [ "$(must_say readlink /proc/1/ns/mnt)" = "$(readlink /proc/self/ns/mnt)" ] || no "the container sees the host's processes, and the fault would freeze them"
   [ -n "$(running_targets)" ] || no "nothing runs here that could be frozen"
 }
 # A process may start another before its signal arrives.

@@ -8,10 +8,10 @@ put_block() { "$dd" of="$disk" bs=4096 seek="$1" count=1 oflag=direct conv=notru
 wrong_sectors() { # how many sectors are as we left them
   n=0
   while read -r b; do
-    block "$b" | perl -e '
+    must block "$b" | must_say perl -e '
       my ($file, $n) = @ARGV; local $/;
       open(my $f, "<", $file) or exit 1; seek($f, $n * 4096, 0); read($f, my $wrong, 4096);
-      my $now = <STDIN>; my $same = 0;
+      my $now = <STDIN>; my $same = 0; length($now) == 4096 or exit 1;
       for (0 .. 7) { ++$same if substr($now, $_ * 512, 512) eq substr($wrong, $_ * 512, 512) }
       print "$same\n"' "$keep/after" "$n"
     n=$((n + 1))
@@ -29,7 +29,7 @@ ready() {
   drbd_ready
   need dd coreutils
   [ "$(values resource role)" = Secondary ] || no "$res is $(values resource role) here; only a Secondary's disk can be corrupted: what a file system holds in memory cannot be put back"
-  need_direct_read "$(drbdadm sh-ll-dev "$res" | head -n 1)"
+  need_direct_read "$(must_say drbdadm sh-ll-dev "$res" | head -n 1)"
 }
 
 # $2: how many blocks of 4 KiB, spread over the disk's data. Each bit of them is inverted.
@@ -37,7 +37,7 @@ apply() {
   remember
   begin
   disk=$(head -n 1 "$keep/disks")
-  dev=$(drbdadm sh-dev "$res" | head -n 1)
+  dev=$(must_say drbdadm sh-dev "$res" | head -n 1)
   each=$(($(cat "/sys/class/block/${dev##*/}/size") / 8 / $2))
   [ "$each" -ge 1 ] || no "$dev has fewer than $2 blocks"
   i=0
@@ -47,13 +47,14 @@ apply() {
   let_go
   while read -r b; do block "$b" || no "block $b of $disk cannot be read"; done <"$keep/blocks" >"$keep/before.new"
   [ "$(stat -c %s "$keep/before.new")" = $(($2 * 4096)) ] || no "not every block could be read"
-  perl -e 'local $/; my $all = <STDIN>; print ~$all' <"$keep/before.new" >"$keep/after"
+  must perl -e 'local $/; my $all = <STDIN>; print ~$all' <"$keep/before.new" >"$keep/after"
+  [ -s "$keep/after" ] || no "the blocks cannot be inverted"
   sync "$keep/before.new" "$keep/after" "$keep/blocks"
   mv "$keep/before.new" "$keep/before" && sync "$keep"
   i=0
   while read -r b; do
-    dd if="$keep/after" bs=4096 skip="$i" count=1 status=none >"$keep/wrong" && put_block "$b" <"$keep/wrong" ||
-      no "block $b of $disk cannot be written"
+    dd if="$keep/after" bs=4096 skip="$i" count=1 status=none >"$keep/wrong" && [ -s "$keep/wrong" ] &&
+      put_block "$b" <"$keep/wrong" || no "block $b of $disk cannot be written"
     i=$((i + 1))
   done <"$keep/blocks"
   put_back
@@ -78,7 +79,7 @@ undo() {
     let_go
     i=0
     while read -r b; do
-      block "$b" >"$keep/now" || no "block $b of $disk cannot be read"
+      block "$b" >"$keep/now" && [ -s "$keep/now" ] || no "block $b of $disk cannot be read"
       perl -e '
         my ($keep, $i) = @ARGV; my %is;
         for my $name ("before", "after", "now") {
@@ -86,7 +87,8 @@ undo() {
           read($f, $is{$name}, 4096) == 4096 or exit 1 }
         for my $at (map { 512 * $_ } 0 .. 7) {
           my ($was, $wrong, $now) = map { substr($is{$_}, $at, 512) } ("before", "after", "now");
-          print $now eq $wrong ? $was : $now }' "$keep" "$i" >"$keep/right" || no "what block $b was is not known"
+          print $now eq $wrong ? $was : $now }' "$keep" "$i" >"$keep/right" &&
+        [ -s "$keep/right" ] || no "what block $b was is not known"
       cmp -s "$keep/now" "$keep/right" || put_block "$b" <"$keep/right" || no "block $b of $disk cannot be written"
       i=$((i + 1))
     done <"$keep/blocks"

@@ -19,7 +19,7 @@ find_volume() { # DISK: sets $device and $disk. The name matters only where the 
   for disk in $disks; do
     number=$((number + 1))
     [ "$disk" = "$disks" ] || [ "$(readlink -f "$disk")" = "$(readlink -f "$1")" ] || continue
-    device=$(readlink -f "$(say "$devices" | sed -n "${number}p")")
+    device=$(must_say readlink -f "$(say "$devices" | sed -n "${number}p")")
     [ -b "$disk" ] || no "$res has no disk here"
     return
   done
@@ -47,7 +47,7 @@ hide_from_udev() {
 swappable_name() {
   local name
   name=$(dm_field name "$disk") && [ -n "$name" ] &&
-    dm table "$name" | awk '$3 !~ /^(linear|striped|thin)$/ {other = 1} END {exit other || !NR}' && say "$name"
+    must_say dm table "$name" | awk '$3 !~ /^(linear|striped|thin)$/ {other = 1} END {exit other || !NR}' && say "$name"
 }
 is_at_rest() { [ "$(dm_field suspended,tables_loaded "$1")" = Active:Live ]; } # NAME
 # The kernel suspends, swaps and resumes in one call, so no death of ours leaves the disk suspended. The table comes from stdin.
@@ -55,14 +55,16 @@ swap_table() { dm load "$1" && resume_device "$1"; } # NAME
 resume_device() { dm resume --nolockfs "$1" || dm resume --nolockfs "$1"; }
 has_our_table() { # NAME [--inactive]
   local real
-  real=$(dm_number "$mark-real") && [ -n "$real" ] && dm table "$@" 2>/dev/null | grep -q " snapshot-origin $real\$"
+  real=$(dm_number "$mark-real") && [ -n "$real" ] || return 1
+  if [ $# = 1 ]; then never_silent dm_ask table "$1"; else dm_ask table "$@"; fi |
+    grep -q " snapshot-origin $real\$"
 }
 
 # DRBD opens the linear device under the disk's own name, so `drbdadm adjust` and LINSTOR see nothing to correct.
 put_linear_on_top() {
   local volume sectors limit
   volume=$res/$(events | sed -n "s/.* device .* volume:\([0-9]*\) minor:${device##*drbd} .*/\1/p")
-  sectors=$(blockdev --getsz "$disk")
+  sectors=$(must_say blockdev --getsz "$disk")
   say "$volume $disk" >"$keep/detached" || no "$keep takes no writes"
   drbdadm detach "$volume" || no "$volume does not let go of $disk"
   free_disk "$disk" && say "0 $sectors linear $disk 0" | create_hidden "$mark-disk" &&
@@ -91,7 +93,7 @@ is_diskless() { events | grep -qE " device .* volume:${1##*/} .* disk:(Diskless|
 prepare_copy() { # BYTES for changes
   local name loop real sectors
   # The start of the loop device stays empty, or blkid would find a changed superblock there.
-  truncate -s "$(($1 / 4096 * 4096 + 1048576))" "$room/changes" && loop=$(losetup -f --show "$room/changes") || no "no loop device is free"
+  truncate -s "$(($1 / 4096 * 4096 + 1048576))" "$room/changes" && loop=$(never_silent losetup -f --show "$room/changes") || no "no loop device is free"
   say "0 $(($1 / 4096 * 8)) linear $loop 2048" | create_hidden "$mark-changes" || no "device-mapper does not take $loop"
   sectors=$(cat "/sys/class/block/${device##*/}/size") # without DRBD's metadata
   name=$(swappable_name) || { put_linear_on_top; name=$mark-disk; }
@@ -109,7 +111,7 @@ take_copy() {
   local name
   read -r name <"$keep/name"
   resume_device "$name" || no "device-mapper does not swap the table of $name"
-  blockdev --flushbufs "$copy"
+  must blockdev --flushbufs "$copy"
   dm_number "$mark-real" >"$keep/origin"
 }
 
@@ -127,7 +129,7 @@ remove_copy() {
   done
   # LVM replaces our table when somebody extends or snapshots the volume. The former one would undo that.
   if [ -s "$keep/name" ] && read -r name <"$keep/name"; then
-    if has_our_table "$name" || has_our_table "$name" --inactive; then swap_table "$name" <"$keep/table"; fi
+    if has_our_table "$name" || has_our_table "$name" --inactive; then must swap_table "$name" <"$keep/table"; fi
   fi
   remove_device "$mark-real"
   remove_device "$mark-changes"

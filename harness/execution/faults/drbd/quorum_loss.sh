@@ -2,7 +2,7 @@
 # quorum_loss: cuts a resource off from every member of its quorum.
 . ./resource.sh
 
-option() { drbdsetup show "$res" --json --show-defaults 2>/dev/null | sed -n "s/.*\"$1\": \"\([^\"]*\)\".*/\1/p" | head -n 1; }
+option() { must_say drbdsetup show "$res" --json --show-defaults | sed -n "s/.*\"$1\": \"\([^\"]*\)\".*/\1/p" | head -n 1; }
 peers() { # yes, or no: the node ids of those that are diskless on purpose, or of the others
   events | awk -v client="peer-client:$1" '$2 == "peer-device" {
     for (i = 3; i <= NF; ++i) { if (index($i, "peer-node-id:") == 1) id = substr($i, 14); if ($i == client) print id } }' | sort -u

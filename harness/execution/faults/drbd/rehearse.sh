@@ -34,7 +34,7 @@ ready() {
   fi
   drbd_ready # attaching applies the configuration file
   # A majority does not count a peer that gave up its disk in good order; any other quorum does.
-  rule=$(drbdsetup show "$res" | grep -E '^\s*quorum(\s+(all|[2-9])|-minimum-redundancy\s+(all|majority|[2-9]))' | tr -s ' \t' ' ')
+  rule=$(must_say drbdsetup show "$res" | grep -E '^\s*quorum(\s+(all|[2-9])|-minimum-redundancy\s+(all|majority|[2-9]))' | tr -s ' \t' ' ')
   [ -z "$rule" ] || no "$disk would have to be detached for a moment, which could cost the Primary its quorum (${rule# })"
   say "price $disk is detached twice for a moment, in which new writes reach only the Primary"
 }
@@ -124,7 +124,13 @@ undone() {
     no "$mark-disk still lies between $volume and $disk; it goes by itself once this node is Secondary and in sync"
   fi
   # shellcheck disable=SC2086 # a list
-  left=$(our_loops; dmsetup ls | grep -F "$token"; ls -d "$room" "$copy"* $hiding_rules "/run/systemd/system/$mark"-* 2>/dev/null)
+  left=$(
+    our_loops
+    never_silent dm_ask ls | grep -F "$token"
+    for path in "$room" "$copy"* $hiding_rules "/run/systemd/system/$mark"-*; do
+      [ ! -e "$path" ] && [ ! -L "$path" ] || say "$path"
+    done
+  )
   [ -z "$left" ] || no "still there: $left"
   if [ -s "$keep/name" ] && [ "$(dm_field suspended "$(cat "$keep/name")")" = Suspended ]; then no "$(cat "$keep/name") is suspended"; fi
   if [ -e "$keep/images" ]; then left=$(sh "$keep/ctr" snapshots list) || no "containerd does not answer"; fi

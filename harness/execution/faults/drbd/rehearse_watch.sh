@@ -14,6 +14,7 @@ trouble() {
   esac
   case $(dmsetup status "$mark"):$(stat -f -c %a "/run/$mark") in
     *Invalid* | *Overflow* | *:0) echo "the copy-on-write file is full, so the copy is invalid: give it more room" ;;
+    :* | *:) echo "the state of the copy cannot be read" ;;
   esac
 }
 

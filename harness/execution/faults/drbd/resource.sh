@@ -4,7 +4,7 @@
 . ../../../foundation/node_scripts/secret.sh
 
 res=$1
-events() { drbdsetup events2 --now "$res" 2>/dev/null; }
+events() { must_say drbdsetup events2 --now "$res"; }
 values() { # OBJECT KEY: of events2; `values device disk` says UpToDate
   events | awk -v object="$1" -v key="$2:" '$2 == object {
     for (i = 3; i <= NF; ++i) if (index($i, key) == 1) print substr($i, length(key) + 1) }'
@@ -26,7 +26,7 @@ trouble() { # [may-resync]: what keeps the resource from being whole, nothing wh
 }
 remember() { # role, backing disks and ports as they are now: once
   [ ! -e "$keep/was" ] || return 0
-  drbdadm sh-ll-dev "$res" >"$keep/disks"
+  must_say drbdadm sh-ll-dev "$res" >"$keep/disks"
   drbd_ports "$res" >"$keep/ports"
   [ -s "$keep/ports" ] || no "drbdsetup show $res names no port: whether its connections stand could not be seen"
   values resource role >"$keep/was.new"
@@ -34,7 +34,7 @@ remember() { # role, backing disks and ports as they are now: once
 }
 links() { # how many TCP connections of the resource stand
   while read -r port; do
-    ss -Htn state established "( sport = :$port or dport = :$port )"
+    must ss -Htn state established "( sport = :$port or dport = :$port )"
   done <"$keep/ports" | wc -l
 }
 # Whether nobody holds the disk: an exclusive open succeeds. DRBD lets go of it some time after `drbdadm detach` has returned.
@@ -63,10 +63,10 @@ drbd_ready() {
   need drbdadm drbd-utils
   need ss iproute2
   need perl perl-base
-  drbdadm sh-dev "$res" >/dev/null 2>&1 || no "DRBD's configuration here has no resource $res"
+  [ -n "$(drbdadm sh-dev "$res" 2>/dev/null)" ] || no "DRBD's configuration here has no resource $res"
   t=$(trouble)
   [ -z "$t" ] || no "$res: $t"
-  changed=$(drbdadm -d adjust "$res" 2>&1 | without_secret)
+  changed=$(must drbdadm -d adjust "$res" 2>&1 | without_secret)
   [ -z "$changed" ] || no "$res does not run as its configuration file says, so that it could not be put back: $changed"
 }
 

@@ -7,7 +7,7 @@ ready() {
   drbd_ready
   [ "$(values resource role)" = Secondary ] || no "$res is $(values resource role) here; name the Secondary: what is written there is thrown away afterwards"
   case $(values connection role) in *Primary*) ;; *) no "the peer of $res is not Primary: there would be no second one" ;; esac
-  below=$(drbdadm sh-ll-dev "$res" | head -n 1)
+  below=$(must_say drbdadm sh-ll-dev "$res" | head -n 1)
   [ ! -b "$below" ] || need_direct_read "$below"
 }
 
@@ -20,12 +20,13 @@ apply() {
   touch "$keep/promoted" && sync "$keep/promoted"
   if [ "$2" = yes ]; then
     drbdadm outdate "$res" || no "$res cannot be outdated"
-    ! drbdadm primary "$res" >/dev/null 2>&1 || no "$res could be promoted without force"
+    ! must_unless 'State change failed' drbdadm primary "$res" ||
+      no "$res could be promoted without force"
     drbdadm primary --force "$res" || no "$res cannot be promoted by force"
   else
     drbdadm primary "$res" || no "$res cannot be promoted"
   fi
-  dev=$(drbdadm sh-dev "$res" | head -n 1)
+  dev=$(must_say drbdadm sh-dev "$res" | head -n 1)
   "$dd" if="$dev" of="$keep/block" bs=4096 count=1 iflag=direct status=none &&
     "$dd" if="$keep/block" of="$dev" bs=4096 count=1 oflag=direct conv=notrunc,fsync status=none ||
     no "$dev cannot be written"
@@ -35,7 +36,7 @@ confirm() {
   [ "$(values resource role)" = Primary ] || no "$res is $(values resource role) here"
   n=$(links)
   [ "$n" = 0 ] || no "$n TCP connections of $res still stand"
-  dev=$(drbdadm sh-dev "$res" | head -n 1)
+  dev=$(must_say drbdadm sh-dev "$res" | head -n 1)
   [ -s "$keep/block" ] || no "nothing was written here yet"
   "$dd" if="$keep/block" of="$dev" bs=4096 count=1 oflag=direct conv=notrunc,fsync status=none || no "$dev cannot be written"
   say "$res is Primary and cut off, and $dev takes writes"

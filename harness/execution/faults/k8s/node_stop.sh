@@ -16,7 +16,7 @@ own_node() { # its name, and whether it is Ready
   return 1
 }
 # Seconds since 1970, by this node's own clock. To `date` an empty text is midnight.
-seconds_of() { [ -n "$1" ] && date -d "$1" +%s 2>/dev/null; }
+seconds_of() { [ -n "$1" ] && command date -d "$1" +%s 2>/dev/null; }
 # The kubelet's last sign of life.
 renewed() { seconds_of "$(kube 10 get lease "$1" -n kube-node-lease -o 'jsonpath={.spec.renewTime}' 2>/dev/null)"; }
 

@@ -12,7 +12,7 @@ kube_node() { # the name that Kubernetes has for it; fails unless it is exactly 
       END {if (!found && longer == 1) {print in_full; found = 1}; exit found != 1}'
 }
 node_state() { # NODE: version, whether it is cordoned, by which fault, whether it is Ready, taints
-  kube 20 get node "$1" --no-headers -o custom-columns='VERSION:.metadata.resourceVersion,CORDONED:.spec.unschedulable,BY:.metadata.annotations.ernstfall/cordoned-by,READY:.status.conditions[?(@.type=="Ready")].status,TAINTS:.spec.taints[*].key'
+  must_say kube 20 get node "$1" --no-headers -o custom-columns='VERSION:.metadata.resourceVersion,CORDONED:.spec.unschedulable,BY:.metadata.annotations.ernstfall/cordoned-by,READY:.status.conditions[?(@.type=="Ready")].status,TAINTS:.spec.taints[*].key'
 }
 # A line for each pod: namespace name uid node phase ready kind owner grace leaving. Kind and owner are those of its
 # controller; <none> stands for what it has not.

@@ -7,7 +7,7 @@
 node_name=$1 ns=$2 selector=$3
 groups_to_freeze() {
   for container in $(containers_here "$node_name" "$ns" "$selector"); do
-    find "$root" -type d -name "*$container*" ! -name '*conmon*' -prune
+    search "$root" -type d -name "*$container*" ! -name '*conmon*' -prune
   done | while read -r c; do
     if grep -q '^populated 1' "$c/cgroup.events" && [ "$(cat "$c/cgroup.freeze")" = 0 ]; then printf '%s\n' "$c"; fi
   done

@@ -8,7 +8,7 @@ not_ready_away_from() { living | awk -v home="$1" '$6 != "True" && $4 != "<none>
 stranded() {
   away=$(cat)
   [ -n "$away" ] || return 0
-  warned=$(kube 20 get events -A --field-selector type=Warning --no-headers -o custom-columns='UID:.involvedObject.uid,REASON:.reason' |
+  warned=$(must kube 20 get events -A --field-selector type=Warning --no-headers -o custom-columns='UID:.involvedObject.uid,REASON:.reason' |
     awk '$2 ~ /^(Failed|FailedMount|ErrImageNeverPull|BackOff)$/ {printf " %s ", $1}')
   printf '%s\n' "$away" | awk -v warned="$warned" 'index(warned, " " $3 " ")'
 }
@@ -36,7 +36,7 @@ delete_pods() { # SECONDS of grace, or "own"; the pods are on standard input
 
 # The pods that the same controllers have made since $keep/before was written.
 successors_of() { # FILE of pods
-  pods -A | living | awk 'FILENAME == ARGV[1] {owners[$8]; next} FILENAME == ARGV[2] {old[$3]; next} $8 in owners && !($3 in old)' "$1" "$keep/before" -
+  must pods -A | living | awk 'FILENAME == ARGV[1] {owners[$8]; next} FILENAME == ARGV[2] {old[$3]; next} $8 in owners && !($3 in old)' "$1" "$keep/before" -
 }
 send_back() { # FILE NODE: replaces the pods of $keep/stranded
   close_other_nodes "$2"

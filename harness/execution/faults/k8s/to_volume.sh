@@ -4,7 +4,7 @@
 
 # $3 yes: only if a pod is stranded; $4 the workloads, as NAMESPACE:SELECTOR separated by spaces
 only_if_stranded=$3 workloads=$4
-pods_of() { pods -n "${1%%:*}" -l "${1#*:}"; } # WORKLOAD
+pods_of() { must pods -n "${1%%:*}" -l "${1#*:}"; } # WORKLOAD
 find_stranded() { for workload in $workloads; do pods_of "$workload"; done | not_ready_away_from "$node" | stranded; }
 
 ready() {

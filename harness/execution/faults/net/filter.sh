@@ -117,7 +117,7 @@ tc_can() {
     no_ingress_qdisc "$device"
     for hook in $(ways); do
       # The first filter that decides is the last one that sees a packet. Those of our other faults count on that.
-      other=$(tc filter show dev "$device" "$hook" 2>/dev/null | awk -v any="${cookie%$token}" '
+      other=$(tc_show filter show dev "$device" "$hook" | awk -v any="${cookie%$token}" '
         $1 == "filter" {for (i = 1; i < NF; i++) if ($i == "pref") {pref = $(i + 1); kind[pref] = $(i + 2)}}
         $1 == "cookie" && index($2, any) == 1 {ours[pref]}
         END {for (pref in kind) if (!(pref in ours)) {print kind[pref], "at pref", pref; exit}}')
@@ -153,8 +153,7 @@ ready() {
   fi
   routed=
   [ "$7" = 0 ] || for peer in $(asked); do
-    device=$(ip -o route get "${peer%%%*}" 2>/dev/null | sed -n 's/.* dev \([^ ]*\) .*/\1/p')
-    # A peer may have addresses of a family that this node has not.
+    device=$(device_to "$peer")
     [ -n "$device" ] || continue
     routed=yes
     mtu=$(cat "/sys/class/net/$device/mtu")

@@ -14,7 +14,10 @@ answers_by_udp='443 7844'
 # After the filters of faults, which a packet that passes here would never reach.
 pref=61436
 
-spared_ports() { printf '%s\n' $(say "$cluster_ports") $(drbd_ports all) | sort -un; }
+can_ask_drbd() { [ -e /proc/drbd ] && command -v drbdsetup >/dev/null; }
+spared_ports() {
+  printf '%s\n' $(say "$cluster_ports") $(! can_ask_drbd || drbd_ports all) | sort -un
+}
 in_braces() { say "{ $(say "$*" | sed 's/ /, /g') }"; }
 
 nft_chain() { # HOOK SIDE-OF-SSH

@@ -1,7 +1,7 @@
 #!/bin/sh
 # measure: how much of an effect is to be seen in the packets that a queue of ours gets.
 # shellcheck disable=SC2046 # lists are split into words
-. ./scope.sh
+. ./tc.sh
 
 # Each FUNCTION:AT_LEAST:PACKETS:PATIENCE: a function below that measures; how much it has to find; packets that it sends;
 # seconds that it waits for an answer.
@@ -56,7 +56,7 @@ poke() { # PEER COUNT SIZE [AT_ONCE]
 }
 # Of our queue. What an inner one drops for want of room, the outer one counts as well.
 through() { # packets|dropped|overlimits
-  for link in "ef${token}o" "ef${token}i"; do tc -s qdisc show dev "$link" 2>/dev/null; done |
+  for link in "ef${token}o" "ef${token}i"; do tc_show -s qdisc show dev "$link"; done |
     awk -v of="$1" '
       $1 == "qdisc" {inner = $4 == "parent"}
       $1 == "Sent" && of == "packets" && !inner {n += $4}
@@ -66,7 +66,7 @@ through() { # packets|dropped|overlimits
 }
 redirected() { # packets that the filters sent to our queue
   hooks | while read -r hook link; do
-    for device in $(cat "$keep/devices"); do tc -s filter show dev "$device" "$hook" 2>/dev/null | awk -v l="$link" '
+    for device in $(cat "$keep/devices"); do tc_show -s filter show dev "$device" "$hook" | awk -v l="$link" '
       $1 == "action" {us = index($0, "device " l)} us && $1 == "Sent" {n += $4} END {printf "%d\n", n}'; done
   done | awk '{n += $1} END {printf "%d\n", n}'
 }

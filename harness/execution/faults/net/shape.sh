@@ -17,8 +17,7 @@ outermost() {
 }
 devices() {
   for peer in $peers; do
-    if [ "$peer" = any ]; then outermost
-    else ip -o route get "$peer" 2>/dev/null | sed -n 's/.* dev \([^ ]*\) .*/\1/p'; fi
+    if [ "$peer" = any ]; then outermost; else device_to "$peer"; fi
   done | sort -u
 }
 
@@ -29,11 +28,9 @@ ready() {
   need modprobe kmod
   [ "$ports" = any ] || need bash bash
   kernel_has ifb cls_flower act_mirred act_gact sch_ingress "sch_${queue%% *}" ${inner:+"sch_${inner%% *}"}
-  # A peer may have addresses of a family that this node has not: nothing goes there anyway.
   for peer in $peers; do
     [ "$peer" = any ] && continue
-    device=$(ip -o route get "$peer" 2>/dev/null | sed -n 's/.* dev \([^ ]*\) .*/\1/p')
-    [ "$device" != lo ] || no "$peer is an address of this node"
+    [ "$(device_to "$peer")" != lo ] || no "$peer is an address of this node"
   done
   found=$(devices)
   [ -n "$found" ] || no "there is no route to $peers, or no network device is up"
@@ -41,13 +38,13 @@ ready() {
     no_ingress_qdisc "$device"
     for hook in egress ingress; do
       # Those of our other faults are about other packets.
-      used=$(tc filter show dev "$device" $hook 2>/dev/null | awk -v from="$pref" -v any="${cookie%"$token"}" '
+      used=$(tc_show filter show dev "$device" $hook | awk -v from="$pref" -v any="${cookie%"$token"}" '
         $1 == "filter" {for (i = 1; i < NF; i++) if ($i == "pref") {pref = $(i + 1); seen[pref]}}
         $1 == "cookie" && index($2, any) == 1 {ours[pref]}
         END {for (pref in seen) if (pref + 0 >= from && !(pref in ours)) {print pref; exit}}')
       [ -z "$used" ] || no "$device has a filter of somebody else's at $hook pref $used, where ours would be or behind it"
       # Packets that come back from our device do not pass these.
-      ! command -v nft >/dev/null || ! nft list ruleset 2>/dev/null | grep -q "hook $hook device.*$device\b" ||
+      ! nft_list list ruleset | grep -q "hook $hook device.*$device\b" ||
         no "$device has nft rules at its own $hook hook; they would be passed by"
     done
   done
@@ -89,9 +86,14 @@ undo() {
   done
   # In any network namespace: unloading the module would take other people's devices with it.
   in_use() {
-    [ -n "$(ip -o link show type ifb)" ] && return 0
-    for name in $(ip netns list 2>/dev/null | awk '{print $1}'); do [ -z "$(ip -n "$name" -o link show type ifb)" ] || return 0; done
-    for pid in $(network_pids); do [ -z "$(nsenter -t "$pid" -n ip -o link show type ifb 2>/dev/null)" ] || return 0; done
+    [ -n "$(must ip -o link show type ifb)" ] && return 0
+    for name in $(must ip netns list | awk '{print $1}'); do
+      [ -z "$(must_unless 'open network namespace' ip -n "$name" -o link show type ifb)" ] || return 0
+    done
+    for pid in $(network_pids); do
+      [ -z "$(must_unless 'No such' nsenter -t "$pid" -n ip -o link show type ifb)" ] || return 0
+    done
+    fail_if_any_has
     return 1
   }
   if [ -e "$keep/loaded-ifb" ]; then

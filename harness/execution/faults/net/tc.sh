@@ -1,11 +1,13 @@
 #!/bin/sh
 # tc: filters on the node's devices: which packets they match, and how they are found and removed by their mark.
 . ./scope.sh
+. ../../../foundation/node_scripts/net_lists.sh
 
 # "ernstfall" and the token: a filter's cookie is a number.
 cookie=65726e737466616c6c$token
+list_links() { if [ "$*" = up ]; then must_say ip -o link show up; else must ip -o link show "$@"; fi; }
 # shellcheck disable=SC2120 # which ones is up to who asks
-links() { ip -o link show "$@" 2>/dev/null | awk -F': ' '{sub(/@.*/, "", $2); print $2}' | grep -Ev '^(lo|ef[0-9a-f]{8}[io])$'; }
+links() { list_links "$@" | awk -F': ' '{sub(/@.*/, "", $2); print $2}' | grep -Ev '^(lo|ef[0-9a-f]{8}[io])$'; }
 # Whether a device is the node's end of a veth pair, as far as sysfs shows; BusyBox's ip cannot tell.
 is_veth() ( # DEVICE
   cd "/sys/class/net/$1" || exit
@@ -16,10 +18,9 @@ is_veth() ( # DEVICE
 # The devices that lead only to the node's own pods and containers, which a pulled cable leaves alone.
 inner_links() {
   uplinks=$({
-    ip -o route show default
-    ip -6 -o route show default
-    for peer in $(asked); do ip -o route get "${peer%%%*}"; done
-  } 2>/dev/null | sed -n 's/.* dev \([^ ]*\).*/\1/p')
+    default_routes
+    for peer in $(asked); do route_to "$peer"; done
+  } | sed -n 's/.* dev \([^ ]*\).*/\1/p')
   for link in $(links up | grep -vxF "$uplinks"); do
     if [ -d "/sys/class/net/$link/brif" ]; then
       for member in "/sys/class/net/$link/brif"/*; do
@@ -28,14 +29,14 @@ inner_links() {
       echo "$link"
     # A veth with an address is a link of a node that is itself a container.
     elif is_veth "$link" && [ ! -e "/sys/class/net/$link/master" ] &&
-      ! ip -o addr show dev "$link" | grep -q 'scope global'; then
+      ! must_unless "not exist|can't find" ip -o addr show dev "$link" | grep -q 'scope global'; then
       echo "$link"
     fi
   done
 }
 # Where IP itself sends and receives: not what belongs to a bridge or a bond.
 ip_links() {
-  links up | grep -vxF "$(ip -o link show up | sed -n 's/^[0-9]*: \([^:@]*\).* master .*/\1/p')"
+  links up | grep -vxF "$(list_links up | sed -n 's/^[0-9]*: \([^:@]*\).* master .*/\1/p')"
 }
 outer_links() { ip_links | grep -vxF "$(inner_links)"; }
 kernel_has() { # MODULE...
@@ -46,12 +47,12 @@ kernel_has() { # MODULE...
   for module in $missing; do modprobe -n -q "$module" || no "this kernel has no $module"; done
 }
 # Filters can be nowhere else.
-clsact_devices() { tc qdisc show 2>/dev/null | awk '$2 == "clsact" {print $5}'; }
+clsact_devices() { tc_show qdisc show | awk '$2 == "clsact" {print $5}'; }
 has_clsact() { clsact_devices | grep -qxF -- "$1"; }
 # The older kind: where it is, the other direction cannot be had.
-no_ingress_qdisc() { ! tc qdisc show dev "$1" | grep -q '^qdisc ingress ' || no "$1 has an ingress qdisc of somebody else's"; }
+no_ingress_qdisc() { ! tc_show qdisc show dev "$1" | grep -q '^qdisc ingress ' || no "$1 has an ingress qdisc of somebody else's"; }
 # One at a time on this node: what one fault makes, another may use.
-lock_node() { if [ -d "${keep%/*}" ]; then exec 8<"${keep%/*}"; flock 8; fi; }
+lock_node() { if [ -d "${keep%/*}" ]; then exec 8<"${keep%/*}"; must flock 8; fi; }
 need_clsact() { # DEVICE
   has_clsact "$1" && return
   : >"$keep/clsact-$1"
@@ -93,7 +94,7 @@ filters() { # DEVICE HOOK ACTION...
 }
 # Protocol, pref and handle of every filter with our mark.
 ours() { # DEVICE HOOK
-  tc filter show dev "$1" "$2" 2>/dev/null | awk -v mark="$cookie" '
+  tc_show filter show dev "$1" "$2" | awk -v mark="$cookie" '
     $1 == "filter" {handle = ""; for (i = 1; i < NF; i++) {if ($i == "protocol") protocol = $(i + 1); if ($i == "pref") pref = $(i + 1); if ($i == "handle") handle = $(i + 1)}}
     $1 == "cookie" && $2 == mark {print protocol, pref, handle}'
 }
@@ -107,23 +108,26 @@ hand_over() { # NOTE DEVICE: no device: what only those use that lead packets th
   return 1
 }
 remove_filters() { # and the clsact qdiscs that were added for them, unless somebody else uses them now
+  command -v tc >/dev/null || return 0
   for device in $(clsact_devices); do
     for hook in egress ingress; do
       ours "$device" $hook | while read -r protocol number handle; do
         echo "filter del dev $device $hook protocol $protocol pref $number handle $handle flower"
       done
     done
-  done | tc -force -batch -
+  done | must_unless 'Cannot find device' tc -force -batch -
   for note in "$keep"/clsact-*; do
     [ -e "$note" ] || continue
     device=${note##*/clsact-}
     # Until they are gone it is still ours to remove.
     [ -z "$(ours "$device" egress)$(ours "$device" ingress)" ] || continue
     if has_clsact "$device" && ! hand_over "clsact-$device" "$device" &&
-      [ -z "$(tc filter show dev "$device" egress)$(tc filter show dev "$device" ingress)" ]; then
+      [ -z "$(tc_show filter show dev "$device" egress)" ] &&
+      [ -z "$(tc_show filter show dev "$device" ingress)" ]; then
+      fail_if_any_has # somebody's filters may have gone unseen
       tc qdisc del dev "$device" clsact || no "the clsact qdisc of $device cannot be deleted"
     fi
-    rm -f "$note"
+    [ -n "$has_failed" ] || rm -f "$note"
   done
 }
 no_filters() {
@@ -132,9 +136,10 @@ no_filters() {
   done
   for note in "$keep"/clsact-*; do [ ! -e "$note" ] || no "${note##*/} is not undone"; done
 }
+has_table() { nft_list list tables | grep -qx "table inet $table"; }
 # Whether nft or tc was used.
 remove_rules() {
-  if nft list table inet "$table" >/dev/null 2>&1; then
+  if has_table; then
     nft delete table inet "$table" || no "nft does not delete table $table"
   fi
   lock_node
@@ -142,7 +147,7 @@ remove_rules() {
   rm -f "$keep/devices"
 }
 no_rules() {
-  ! nft list table inet "$table" >/dev/null 2>&1 || no "table $table is still there"
+  ! has_table || no "table $table is still there"
   no_filters
   say "no rule is left"
 }

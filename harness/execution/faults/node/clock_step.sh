@@ -28,7 +28,7 @@ confirm() {
 # Someone may have corrected some of it already: only what is owed is given back.
 undo() {
   [ -e "$keep/stepped" ] || exit 0
-  owed=$(clock owed) || no "it is not known how much the clock is off"
+  owed=$(must_say clock owed) || no "it is not known how much the clock is off"
   [ "$(size_of "$owed")" -gt 50000 ] || exit 0
   rest=$((owed - $1))
   [ "$(size_of "$rest")" -gt 50000 ] || owed=$1
@@ -37,7 +37,7 @@ undo() {
 
 undone() {
   [ -e "$keep/clock" ] || { say "the clock was not touched, or is right already"; exit 0; }
-  owed=$(clock owed) || no "it is not known how much the clock is off"
+  owed=$(must_say clock owed) || no "it is not known how much the clock is off"
   [ "$(size_of "$owed")" -le 50000 ] || no "the clock is still $owed us off"
   say "the clock is where it would be, within $(size_of "$owed") us"
 }

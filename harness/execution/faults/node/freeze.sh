@@ -4,7 +4,7 @@
 
 # $1: units that go on as well, separated by spaces.
 except=$1
-user=${SUDO_UID:-$(id -u)}
+user=${SUDO_UID:-$(must_say id -u)}
 goes_on() { # CGROUP
   [ "$1" != "$own" ] || return 0
   case ${1##*/} in
@@ -19,7 +19,7 @@ goes_on() { # CGROUP
 }
 something_goes_on() { # CGROUP: below it
   # shellcheck disable=SC2044 # systemd writes \x20 for a space
-  for g in $(find "$1" -mindepth 1 -type d); do
+  for g in $(search "$1" -mindepth 1 -type d); do
     ! goes_on "$g" || return 0
   done
   return 1

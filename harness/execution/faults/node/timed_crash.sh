@@ -20,7 +20,7 @@ is_whole_machine() {
   shared="the node is not a whole machine, and a crash would hit the one that it runs on"
   [ "$(cat /proc/1/comm)" = systemd ] || no "$shared"
   # The kernel gives its first namespace of processes this number.
-  case $(readlink /proc/self/ns/pid) in '' | 'pid:[4026531836]') ;; *) no "$shared" ;; esac
+  case $(must_unless "No such" readlink -v /proc/self/ns/pid) in '' | 'pid:[4026531836]') ;; *) no "$shared" ;; esac
   for part in root ns/mnt ns/net ns/user ns/uts; do
     [ "$(readlink /proc/self/$part)" = "$(readlink /proc/1/$part)" ] || no "$shared"
   done
@@ -81,8 +81,9 @@ apply() {
   # restart away.
   (
     trap '' HUP
+    unset -f seq sleep cat # the script that they would tell of a failure has ended
     for _ in $(seq "$time_scale"); do sleep 0.1; done
-    flock 9
+    flock 9 || exit
     [ -e "$keep/due" ] && [ "$(cat $panic_after)" = "$seconds" ] && echo c >/proc/sysrq-trigger
   ) </dev/null >/dev/null 2>&1 9>"$keep/lock" &
 }
@@ -103,7 +104,7 @@ undo() {
   while read -r file value; do
     say "$value" >"$file" || no "$file cannot be set"
   done <"$keep/settings"
-  [ ! -s "$keep/kdump" ] || systemctl start "$(cat "$keep/kdump")"
+  [ ! -s "$keep/kdump" ] || must systemctl start "$(cat "$keep/kdump")"
 }
 
 undone() {

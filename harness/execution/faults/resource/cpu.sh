@@ -19,7 +19,7 @@ confirm() {
   hog_runs
   busy=$(average 2 /proc/stat '$1 == "cpu" {t = 0; for (i = 2; i <= 9; i++) t += $i; idle = $5 + $6
     if (NR == FNR) {t0 = t; i0 = idle} else printf "%d", 100 - 100 * (idle - i0) / (t - t0)}')
-  processors=$(nproc)
+  processors=$(must_say nproc)
   workers=$2
   [ "$workers" != 0 ] && [ "$workers" -lt "$processors" ] || workers=$processors
   [ $((busy * 4 * processors)) -ge $((3 * $1 * workers)) ] || no "the $processors processors are busy for $busy % of the time only"

@@ -6,12 +6,14 @@
 processes() {
   group=$(systemctl show -p ControlGroup --value "$1")
   [ -n "$group" ] && [ "$group" != / ] || return 0
-  find "/sys/fs/cgroup$group" "/sys/fs/cgroup/systemd$group" -name cgroup.procs -exec cat {} + 2>/dev/null | sort -nu
+  for hierarchy in /sys/fs/cgroup /sys/fs/cgroup/systemd; do
+    [ ! -d "$hierarchy$group" ] || processes_in "$hierarchy$group"
+  done | sort -nu
 }
 began() { sed 's/.*) //' "/proc/$1/stat" 2>/dev/null | awk '{print $20}'; }
 limits() { awk '/^Max open files/ {print $4, $5}' "/proc/$1/limits" 2>/dev/null; }
 # The lowest number that is not in use: the next file that is opened gets it.
-next_number() { ls "/proc/$1/fd" 2>/dev/null | sort -n | awk '$1 != n {exit} {n++} END {print n + 0}'; }
+next_number() { read_checked 0 ls "/proc/$1/fd" 2>/dev/null | sort -n | awk '$1 != n {exit} {n++} END {print n + 0}'; }
 
 ready() {
   need prlimit util-linux

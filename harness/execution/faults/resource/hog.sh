@@ -19,7 +19,7 @@ stop_hog() {
 }
 hog_gone() {
   [ "$(systemctl show -p ActiveState --value "$mark-hog.service")" = inactive ] || no "$mark-hog.service is still there"
-  [ -z "$(find /sys/fs/cgroup -name "$mark-hog.service" 2>/dev/null)" ] || no "processes of $mark-hog.service are still there"
+  [ -z "$(search /sys/fs/cgroup -name "$mark-hog.service")" ] || no "processes of $mark-hog.service are still there"
 }
 average() { # SECONDS FILE PROGRAM: awk over two readings of FILE, told apart by `NR == FNR`
   cat "$2" >"/run/$mark-1"; sleep "$1"; cat "$2" >"/run/$mark-2"

@@ -8,7 +8,7 @@
 
 # The count has the kills within control groups in it as well; the log tells them apart.
 kills() { awk '$1 == "oom_kill" {print $2}' /proc/vmstat; }
-victims() { dmesg | sed -n 's/.*Out of memory: Killed process [0-9]* (\(.*\)) total-vm.*/\1/p'; }
+victims() { must dmesg | sed -n 's/.*Out of memory: Killed process [0-9]* (\(.*\)) total-vm.*/\1/p'; }
 services() {
   systemctl list-units --type=service --state=active --plain --no-legend --no-pager |
     awk '$1 !~ /^(ernstfall-|user@|session-|systemd-|run-|modprobe@)/ {print $1}'
@@ -22,7 +22,7 @@ unspare() {
   done <"$keep/adj"
 }
 spared() { # what we reach the node by, and our own ancestors
-  pidof sshd
+  answers_up_to 1 pidof sshd
   p=$$
   while [ -n "$p" ] && [ "$p" -gt 1 ]; do echo "$p"; p=$(parent "$p"); done
 }

@@ -5,7 +5,7 @@
 ready() {
   unit_ready
   case $(prop Restart) in
-    no|on-success) no "systemd does not restart $unit after a crash (Restart=$(prop Restart)); unit.kill is the same there" ;;
+    ''|no|on-success) no "systemd does not restart $unit after a crash (Restart=$(prop Restart)); unit.kill is the same there" ;;
   esac
 }
 

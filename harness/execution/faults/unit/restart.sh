@@ -9,14 +9,15 @@ ready() {
 
 apply() {
   remember
-  prop InvocationID >"$keep/invocation"
+  never_silent prop InvocationID >"$keep/invocation"
   begin
   systemctl restart --no-block -- "$unit" || no "$unit cannot be restarted"
 }
 
 confirm() {
   state=$(prop ActiveState)
-  [ "$state" != active ] || [ "$(prop InvocationID)" != "$(cat "$keep/invocation")" ] || no "$unit still runs as before"
+  [ "$state" != active ] || [ "$(never_silent prop InvocationID)" != "$(cat "$keep/invocation")" ] ||
+    no "$unit still runs as before"
   say "$unit has left its old run, and is $state"
 }
 

@@ -17,7 +17,7 @@ cgroup() { # version 2; beside version 1 systemd has it as `unified`; or version
   return 1
 }
 # Corosync leaves its cgroup, to get real-time priority.
-processes() { { prop MainPID; c=$(cgroup) && find "$c" -name cgroup.procs -exec cat {} +; } 2>/dev/null | grep -vx 0 | sort -un; }
+processes() { { prop MainPID; c=$(cgroup) && processes_in "$c"; } | grep -vx 0 | sort -un; }
 started() { # PID: when, in ticks; nothing for one that is gone or a zombie
   awk '{sub(/.*\) /, "")} $1 !~ /[ZX]/ {print $20}' "/proc/$1/stat" 2>/dev/null
 }
@@ -30,7 +30,7 @@ stops_with() { # the unit and every unit that stops when it does
       seen="$seen $u"
       next="$next $(systemctl show -p RequiredBy,RequisiteOf,BoundBy,ConsistsOf --value -- "$u" | tr '\n' ' ')"
     done
-    todo=$(printf '%s' "$next" | xargs -r printf '%s ')
+    todo=$(printf '%s' "$next" | awk '{$1 = $1; printf "%s", $0}')
   done
   printf '%s\n' $seen
 }
@@ -42,7 +42,7 @@ remember() { # what is active now, and must be again, with its processes and the
     s=$(started "$p")
     [ -z "$s" ] || echo "$p $s"
   done >"$keep/processes"
-  ss -Hltnp 2>/dev/null | while read -r state queue max address rest; do
+  must ss -Hltnp | while read -r state queue max address rest; do
     for p in $living; do
       case $rest in *"pid=$p,"*) echo "${address##*:}"; break ;; esac
     done
@@ -65,7 +65,7 @@ survivors() { # remembered processes that still live
 }
 still_listening() { # TCP ports of the remembered processes on which someone listens
   while read -r port; do
-    ss -Hltn "sport = :$port" | grep -q . && echo "$port"
+    must ss -Hltn "sport = :$port" | grep -q . && echo "$port"
   done <"$keep/ports"
 }
 # One that dies at its start is active for a moment before. With Type=idle the moment lasts until no other job is left, ours

@@ -47,7 +47,7 @@ pull() { # NAME
 fetch_image() { # NAME REPOSITORY always|if-missing|never [look]: with "look", before there is a copy, it only fails as it would
   if [ "${4:-}" = look ]; then
     keep=$(mktemp -d) || exit
-    trap 'rm -r "$keep"' EXIT
+    trap 'rm -r "$keep"; fail_if_any_has' EXIT
   fi
   find_runtime
   name=$1

@@ -13,7 +13,7 @@ create() { # JSON [OPTION...]
   shift
   [ -d "$keep" ] || no "the rehearsal was ended"
   exec 9>"$keep/lock"
-  flock 9
+  flock 9 || no "the rehearsal's lock cannot be taken"
   [ -d "$keep" ] && [ ! -e "$keep/over" ] || no "the rehearsal was ended"
   why=$(say "$objects" | kube 30 create --validate=false "$@" -f - 2>&1 >/dev/null) && return
   why=$(say "$why" | grep -v '^Warning' | tr -s '\n ' ' ')

@@ -1,6 +1,7 @@
 #!/bin/sh
 # fresh_start: prints the seconds since the node, or the youngest of these units and mounts, has
 # started.
+. ../../../foundation/node_scripts/checked.sh
 
 {
   cut -d . -f 1 /proc/uptime

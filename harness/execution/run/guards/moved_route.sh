@@ -1,5 +1,7 @@
 #!/bin/sh
 # moved_route: prints a line if this node asked its provider for the address in the last minutes.
+. ../../../foundation/node_scripts/checked.sh
 
-journalctl -q -u route-keeper --since=-310s -o cat 2>/dev/null |
+command -v journalctl >/dev/null || exit 0
+must journalctl -q -u route-keeper --since=-310s -o cat |
   sed -n '/^asking the hoster for the route$/ { p; q; }'

@@ -3,6 +3,8 @@
 # resource of DRBD, empty where the node runs none; $3 seconds for a write; $4 and $5 the service's units and containers.
 # It starts as few programs as it can, and leaves sorting and choosing to us: it runs beside the service, also on a node
 # that is slow or recovering.
+. ../../../foundation/node_scripts/sections.sh
+. ../../../foundation/node_scripts/net_lists.sh
 . ../../../foundation/node_scripts/volume.sh
 . ../../faults/docker/boot_id.sh
 . ../../../foundation/node_scripts/secret.sh
@@ -14,8 +16,12 @@
 export LC_ALL=C
 renice -n 10 -p $$ >/dev/null 2>&1
 
+finish() {
+  next_section ''
+  exit 0
+}
 refused_writes() { # SECONDS: one mount of each device that is meant to take writes
-  echo '== refused-writes'
+  next_section refused-writes
   [ -z "${ERNSTFALL_IN_DOCKER:-}" ] || return 0
   while read -r device mount type options rest; do
     case $device:$type:$options in /dev/*:ext[234]:rw* | /dev/*:xfs:rw* | /dev/*:btrfs:rw* | /dev/*:f2fs:rw*) ;; *) continue ;; esac
@@ -34,7 +40,7 @@ refused_writes() { # SECONDS: one mount of each device that is meant to take wri
 
 # Only what is wrong, on a control node: nodes that are not Ready, replicas that are missing, pods that do not end.
 kubernetes_trouble() {
-  all=$(kube 20 get nodes,deployments,statefulsets,daemonsets,pods -A --no-headers -o custom-columns='KIND:.kind,NS:.metadata.namespace,NAME:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status,WANTED:.spec.replicas,HAS:.status.readyReplicas,EVERYWHERE:.status.desiredNumberScheduled,THERE:.status.numberReady,LEAVING:.metadata.deletionTimestamp,TAINTS:.spec.taints[*].key' 2>&1)
+  all=$(never_silent kube 20 get nodes,deployments,statefulsets,daemonsets,pods -A --no-headers -o custom-columns='KIND:.kind,NS:.metadata.namespace,NAME:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status,WANTED:.spec.replicas,HAS:.status.readyReplicas,EVERYWHERE:.status.desiredNumberScheduled,THERE:.status.numberReady,LEAVING:.metadata.deletionTimestamp,TAINTS:.spec.taints[*].key' 2>&1)
   case $? in
     0) ;;
     124 | 143) echo 'the API does not answer in time'; return ;; # by the `timeout` of coreutils and of busybox
@@ -76,90 +82,93 @@ passing_jobs() {
 depth=$1 resource=$2 seconds=$3
 replica() {
   [ -n "$resource" ] || has_drbd || return 0
-  echo '== events2'; drbdsetup events2 --now --statistics 2>&1
+  next_section events2; drbdsetup events2 --now --statistics 2>&1
 }
 case $depth in
-  replicas) replica; exit 0 ;;
-  writes) refused_writes "$seconds"; exit 0 ;;
+  replicas) replica; finish ;;
+  writes) refused_writes "$seconds"; finish ;;
 esac
 . ../../../foundation/node_scripts/client.sh
+ask_ip() { ! command -v ip >/dev/null || must_say ip "$@"; }
 there() { for path in "$@"; do [ ! -e "$path" ] && [ ! -L "$path" ] || echo "$path"; done; }
-echo '== kernel'; read -r release </proc/sys/kernel/osrelease; echo "$release"
-echo '== drbd-version'
+next_section kernel; read -r release </proc/sys/kernel/osrelease; echo "$release"
+next_section drbd-version
 [ ! -r /proc/drbd ] || while read -r word version rest; do [ "$word" != version: ] || echo "$version"; done </proc/drbd
-echo '== failed-units'
-if [ "$depth" = health ]; then active=; else active=active; echo '== units'; fi
-echo '== unit-list'
+next_section failed-units
+if [ "$depth" = health ]; then active=; else active=active; next_section units; fi
+next_section unit-list
 # The unit of a night that runs on this node is no leftover, whether it is running or has failed.
 systemctl list-units --all --plain --no-legend --no-pager 2>/dev/null |
   grep -v '^ernstfall-night@' |
   awk -v active="$active" '$3 == "failed" || $1 ~ /^ernstfall-/ || ($3 == active || active != "" && $3 == "activating") && $1 ~ /\.(service|mount)$/ {print $1, $2, $3, $4}'
-echo '== marks'
+next_section marks
 # A fault's mark is eight hex digits. The runs and the timer of nights that begin on this node are nobody's leftovers.
 mark=$(printf '[0-9a-f]%.0s' 1 2 3 4 5 6 7 8)
 there /run/ernstfall /var/lib/ernstfall/$mark /etc/systemd/system/ernstfall-$mark*
 while read -r device mount rest; do
   case $device in /dev/*) there "$mount"/.ernstfall-* ;; esac
 done </proc/mounts
-echo '== lock' # of the cluster (cluster_lock.sh), while it holds
+next_section lock # of the cluster (cluster_lock.sh), while it holds
 if [ -r /run/ernstfall-lock/owner ]; then
   read -r until owner </run/ernstfall-lock/owner
   read -r now rest </proc/uptime
   [ "${now%.*}" -ge "${until:-0}" ] || echo "$owner"
 fi
 replica
-if [ "$depth" = health ]; then echo '== nft-tables'; nft list tables 2>/dev/null; exit 0; fi
-echo '== nft'; nft -s list ruleset 2>/dev/null
-echo '== boot'
+if [ "$depth" = health ]; then next_section nft-tables; nft_list list tables; finish; fi
+next_section nft; nft_list -s list ruleset
+next_section boot
 if [ -n "${ERNSTFALL_IN_DOCKER:-}" ]; then container_boot_id; else read -r boot </proc/sys/kernel/random/boot_id; echo "$boot"; fi
-echo '== jobs'; passing_jobs
+next_section jobs; passing_jobs
 if [ "$depth" = fingerprint ]; then # what the node consists of: asked once
-  echo '== addresses'; ip -o addr show 2>/dev/null
-  if has_drbd; then echo '== all-drbd-options'; drbdsetup show 2>/dev/null | without_secret; fi
-  echo '== os'; ( . /etc/os-release; echo "$PRETTY_NAME" ) 2>/dev/null
-  echo '== drbdadm'; [ ! -e /etc/drbd.conf ] || drbdadm --version 2>/dev/null </dev/null
+  next_section addresses; ask_ip -o addr show
+  if has_drbd; then next_section all-drbd-options; ! command -v drbdsetup >/dev/null || must drbdsetup show | without_secret; fi
+  next_section os; ( . /etc/os-release; echo "$PRETTY_NAME" ) 2>/dev/null
+  next_section drbdadm; [ ! -e /etc/drbd.conf ] || drbdadm --version 2>/dev/null </dev/null
   tell_inventory "${4:-}" "${5:-}"
-  echo '== virtualization'; systemd-detect-virt 2>/dev/null
-  echo '== k3s-version'
+  next_section virtualization; systemd-detect-virt 2>/dev/null
+  next_section k3s-version
   for program in k3s rke2 k0s kubelet; do
     case $program in k0s) ask=version ;; *) ask=--version ;; esac
     if command -v $program >/dev/null; then echo "$program $($program $ask 2>/dev/null </dev/null)"; break; fi
   done
 fi
-if [ -r "$kubeconfig" ]; then echo '== kubernetes'; kubernetes_trouble; fi
+if [ -r "$kubeconfig" ]; then next_section kubernetes; kubernetes_trouble; fi
 # A container's disks and kernel settings are the host's, and Docker makes its devices anew at each start.
-[ -z "${ERNSTFALL_IN_DOCKER:-}" ] || exit 0
-echo '== mounts'
+[ -z "${ERNSTFALL_IN_DOCKER:-}" ] || finish
+next_section mounts
 while read -r device mount type options rest; do
   case $device in /dev/*) echo "$device $mount $type $options" ;; esac
 done </proc/mounts
-echo '== ext4-errors'
+next_section ext4-errors
 for errors in /sys/fs/ext4/*/errors_count; do
   [ -r "$errors" ] && read -r count <"$errors" || continue
   device=${errors%/*}
   [ "$count" = 0 ] || echo "the file system on ${device##*/} has recorded $count errors since its last fsck"
 done
 [ "$depth" != proof ] || refused_writes "$seconds"
-echo '== links'; ip -o link show 2>/dev/null
-qdiscs=$(tc qdisc show 2>/dev/null)
-echo '== qdisc'; printf '%s\n' "$qdiscs"
-echo '== filters'
+next_section links; ask_ip -o link show
+next_section qdisc
+qdiscs=$(tc_show qdisc show)
+printf '%s\n' "$qdiscs"
+next_section filters
 case $qdiscs in *clsact* | *ingress*)
   printf '%s\n' "$qdiscs" | while read -r word kind handle word device rest; do
     case $kind in clsact | ingress) ;; *) continue ;; esac
-    for way in ingress egress; do tc filter show dev "$device" $way 2>/dev/null | sed "s/^/$device $way /"; done
+    for way in ingress egress; do tc_show filter show dev "$device" $way | sed "s/^/$device $way /"; done
   done ;;
 esac
-echo '== dm'; dmsetup table 2>/dev/null
-echo '== sysctls'
+next_section dm
+! command -v dmsetup >/dev/null || must_unless 'No such|Failure to communicate' dmsetup table
+next_section sysctls
 files=
 for file in /proc/sys/net/ipv4/* /proc/sys/net/core/* /proc/sys/vm/* /proc/sys/kernel/*; do
   case ${file##*/} in stat_refresh | ns_last_pid | tainted | *_reserve_kbytes | netdev_rss_key | tcp_fastopen_key) continue ;; esac
   [ ! -f "$file" ] || files="$files $file"
 done
-grep -sH '' $files
-echo '== masked'
+answers_up_to 2 command grep -sH '' $files # some cannot be read
+next_section masked
 # shellcheck disable=SC3013 # dash, bash and busybox know -ef
 for unit in /etc/systemd/system/* /run/systemd/system/*; do [ ! -L "$unit" ] || [ ! "$unit" -ef /dev/null ] || echo "$unit"; done
-if [ -n "$resource" ]; then echo '== drbd-options'; drbdsetup show "$resource" 2>&1 | without_secret; fi
-exit 0
+if [ -n "$resource" ]; then next_section drbd-options; drbdsetup show "$resource" 2>&1 | without_secret; fi
+finish

@@ -1,6 +1,7 @@
 #!/bin/sh
 # settings: what K3s and systemd are told about restarts and deadlines.
 
+. ../../../foundation/node_scripts/checked.sh
 . ../../../foundation/node_scripts/kubernetes.sh
 
 # $1: yes where K3s runs; then units.

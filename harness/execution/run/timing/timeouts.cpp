@@ -106,7 +106,7 @@ std::vector<ClusterTimeout> read_timeouts(const NodeSet& nodes, const PreflightR
                             const auto said =
                                 exec_script(*nodes.remote(node.name), embedded::timing_timeouts_sh,
                                             {}, deadline, stop);
-                            return said ? said->out : std::string();
+                            return said && said->ok() ? said->out : std::string();
                           }));
 }
 

@@ -1,10 +1,11 @@
 #!/bin/sh
 # timeouts: the settings by which this node's cluster manager, watchdog and ingress act on a silence, as "NAME VALUE".
 export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
+. ../../../foundation/node_scripts/checked.sh
 runs() { systemctl -q is-active "$1" 2>/dev/null; }
 
 if runs corosync.service; then
-  corosync-cmapctl 2>/dev/null | awk '
+  must_say corosync-cmapctl | awk '
     $1 ~ /^runtime\.config\.totem\.(token|consensus|interface\.0\.knet_ping_timeout)$/ || $1 ~ /^quorum\.device\.(sync_)?timeout$/ {
       n = split($1, part, "."); print part[n], $NF "ms"
     }'

@@ -127,7 +127,7 @@ TEST(DiskSlow, OneDirectionLeavesTheOtherAlone) {
 TEST(DiskHang, NothingWaitsForTheDeviceWithoutATimeLimit) {
   const auto plan = plan_with("disk.hang", kData);
   ASSERT_TRUE(plan);
-  EXPECT_THAT(plan->dead_man->undo, Not(HasSubstr("\nsync")));
+  EXPECT_THAT(plan->dead_man->undo, Not(::testing::ContainsRegex("\nsync[^(]")));
   EXPECT_THAT(plan->dead_man->undo, HasSubstr("dm() { timeout $((20 * time_scale)) dmsetup"));
 }
 

@@ -64,7 +64,8 @@ elsif ($me eq "dd") {
   if ($n < $o{count} && !on("roomy")) { put("mode", "out_of_data_space"); print STDERR "dd: error writing '$o{of}': No space left on device\n"; exit 1 }
 } elsif ($me eq "dmsetup") {
   my ($name) = $args =~ /(\S+)$/;
-  exit 1 if $name ne get("mapped", "vg0-po--ol-tpool") || on("away");
+  $args =~ s/^--noudevsync //;
+  if ($name ne get("mapped", "vg0-po--ol-tpool") || on("away")) { print STDERR "Device does not exist.\n"; exit 1 }
   my $sort = get("full", "error"); my $meta = get("meta", "20/4096");
   if ($args =~ /^status/) { printf "0 12800 thin-pool 1 %s %d/%d - %s discard_passdown %s_if_no_space %s 1024\n", $meta, $all - $free, $all, $mode, $sort, get("check", "-") }
   elsif ($args =~ /^table/) { print "0 12800 thin-pool 253:0 253:1 128 0 0\n" }
@@ -81,8 +82,9 @@ class DiskThinFull : public ::testing::Test {
          {"lvs", "vgs", "lvcreate", "lvremove", "lvmconfig", "blkdiscard", "dd", "dmsetup"})
       bench.perl_tool(tool, std::string(kFakeLvm));
     bench.tool("findmnt",
-               "[ \"$3\" != \"$(cat $W/node-part 2>/dev/null)\" ] || echo /dev/mapper/vg0-root");
-    bench.tool("lsblk", "printf ' 254:1\\n 253:7\\n'");
+               "[ \"$4\" = \"$(cat $W/node-part 2>/dev/null)\" ] && echo /dev/mapper/vg0-root ||"
+               "echo /dev/vda1");
+    bench.tool("lsblk", "[ \"$3\" = /dev/vda1 ] && echo 254:1 || printf ' 254:1\\n 253:7\\n'");
     bench.tool("drbdsetup", "echo exists peer-device name:r0 peer-disk:UpToDate");
     bench.tool("drbdadm",
                "case $1 in sh-resources) echo 'r0 r1' ;;\n"

@@ -166,7 +166,7 @@ TEST(DrbdCorrupt, TouchesAFewBlocksAndOutlivesAReboot) {
 
 TEST(DrbdCorrupt, IsRefusedUnlessSomeDdReadsPastTheCache) {
   testing_support::ScriptBench bench;
-  bench.tool("drbdadm", "case $1 in sh-ll-dev) echo $W/disk ;; esac");
+  bench.tool("drbdadm", "case $1 in sh-dev) echo /dev/drbd0 ;; sh-ll-dev) echo $W/disk ;; esac");
   bench.tool("drbdsetup", R"(case $1 in show) echo '_this_host ipv4 10.0.0.1:7789;' ;; events2)
     echo 'exists resource name:r0 role:Secondary'
     echo 'exists connection name:r0 conn-name:peer connection:Connected role:Primary'

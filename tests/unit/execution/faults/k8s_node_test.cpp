@@ -33,7 +33,7 @@ class K8sApiUnreachable : public K8s {
   K8sApiUnreachable() {
     bench.tool("nft", R"sh(case $* in
       -f*) cp "$2" "$W/table" ;;
-      'list tables') ;;
+      'list tables') [ ! -e "$W/table" ] || sed -n '1s/ {$//p' "$W/table" ;;
       'list table'*) [ -e "$W/table" ] && echo "counter packets $(cat "$W/hits") bytes 1" ;;
       'delete table'*) rm "$W/table" ;;
     esac)sh");
