@@ -46,6 +46,10 @@ set(protection_code harness/execution/run/protection/ harness/execution/faults/n
                     harness/execution/rehearsal/cut tests/e2e/protection)
 lab_test(protection_whole 700 protection answers_pass disk_on_network without_protection attended
          "copy_loses some" copy_is_busy COVERS ${protection_code})
+lab_test(protection_mishaps 1200 protection stop_after_order "late_order 75" standby_away failure_in_rehearsal
+         COVERS harness/execution/run/recovery/order_watch harness/execution/run/recovery/service_care tests/e2e/protection/)
+lab_test(protection_busy 900 protection beside_database beside_backup beside_endless_import slow_link_and_cut
+         COVERS harness/execution/run/protection/flush.sh tests/e2e/protection/)
 lab_test(every_fault 530 faults COVERS harness/execution/faults/ tests/e2e/faults.tsv)
 lab_test(check_every_rule 320 check COVERS harness/analysis/check/ harness/execution/facts/ harness/foundation/node_scripts/ tests/e2e/lint.tsv)
 lab_test(measurements 420 lab test_kill_prod test_plain_cluster_file test_planted_delays
