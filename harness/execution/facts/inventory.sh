@@ -45,8 +45,10 @@ setting_hashes() { # UNIT...
 programs_of_units() { # UNIT...
   [ $# = 0 ] || systemctl show -p ExecStart --value -- "$@" |
     sed -n 's/^{ path=\([^ ]*\) .*/\1/p' | while read -r program; do
+    path=$(command -v "$program")
+    case $path in /*) ;; *) continue ;; esac
     export TZ=UTC0
-    stat -L -c "%n$tab%s bytes of %.19y" "$(command -v "$program")"
+    stat -L -c "%n$tab%s bytes of %.19y" "$path"
   done
 }
 
