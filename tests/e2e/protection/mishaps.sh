@@ -70,7 +70,7 @@ END
   while_users_upload disturbed run short-cut.yaml
   check "every acknowledged file reads back" nothing_is_lost
   check "the owner hears that the standby is away" has_said "$standby is switched off"
-  check "and that users are served again" eventually 120 has_said 'served again'
+  check "and that users are served again" eventually 120 has_said 'emergency after .* is over'
   check "the former Primary serves" on_node "$primary" 'drbdadm role r0 | grep ^Primary'
   check "the supervisor has nothing left to do" eventually 120 supervisor_has_ended
   end_mishap
@@ -137,7 +137,7 @@ failure_in_rehearsal() {
   check "with the advice of check" has_said "To do: .*$standby"
   power "$primary" on
   wait "$night"
-  check "users are served again" eventually 300 has_said 'served again'
+  check "users are served again" eventually 300 has_said 'emergency after .* is over'
   check "no message says that something was left" not has_said 'left something behind'
   check "the supervisor has nothing left to do" eventually 120 supervisor_has_ended
   end_mishap
