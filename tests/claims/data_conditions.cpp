@@ -73,8 +73,9 @@ void add_protection(Conditions& table) {
   table.add({"rpo_no_uploads"},
             [](C c) { return c.seen.has("run.cut-on-copy", "\"takes_uploads\":false"); });
   table.add({"run_protected"}, [](C c) { return c.seen.has("run.protected"); });
-  table.add({"risk_files", "risk_incomplete", "risk_heading"},
-            [](C c) { return c.seen.has("run.files-at-risk") && !c.seen.has("run.protected"); });
+  table.add({"risk_files", "risk_incomplete", "risk_heading"}, [](C c) {
+    return c.seen.had_late_cut || (c.seen.has("run.files-at-risk") && !c.seen.has("run.protected"));
+  });
 }
 
 void add_writes(Conditions& table) {

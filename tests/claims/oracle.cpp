@@ -102,7 +102,8 @@ bool SeenOutage::is_unbroken() const {
   return std::ranges::all_of(by_probe, &Failures::is_unbroken);
 }
 
-Oracle::Oracle(const History& its_history, Nanos stable) : history(its_history) {
+Oracle::Oracle(const History& its_history, Nanos stable, bool late_cut)
+    : history(its_history), had_late_cut(late_cut) {
   read_faults();
   read_writes();
   std::vector<Failures> all;

@@ -70,7 +70,7 @@ struct Writes {
 
 class Oracle {
  public:
-  Oracle(const History& history, Nanos stable);
+  Oracle(const History& history, Nanos stable, bool late_cut = false);
 
   // The events of a kind whose text has `part`.
   std::vector<const Event*> events(std::string_view kind, std::string_view part = "") const;
@@ -97,6 +97,7 @@ class Oracle {
   TimeNs undo_in(const SeenOutage& outage) const;
 
   const History& history;
+  bool had_late_cut;
   std::vector<SeenFault> faults;
   std::vector<SeenOutage> outages;
   Writes writes;

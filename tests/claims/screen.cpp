@@ -16,8 +16,9 @@ constexpr std::size_t kOutagesThatFit = 7;
 
 class Review {
  public:
-  Review(const RunReport& report, const History& history, const Scenario& scenario)
-      : report_(report), scenario_(scenario), seen_(history, scenario.stable) {
+  Review(const RunReport& report, const History& history, const Scenario& scenario,
+         bool had_late_cut)
+      : report_(report), scenario_(scenario), seen_(history, scenario.stable, had_late_cut) {
     if (seen_.outages.size() == 1) sole_ = &seen_.outages.front();
     result_.outages = seen_.outages.size();
   }
@@ -140,8 +141,9 @@ std::string sentence_name(Msg id) {
 }
 
 ScreenReview review_first_screen(const RunReport& report, const History& history,
-                                 const Scenario& scenario) {
-  return Review(report, history, scenario).read(page_of(report, {.one_screen = true}));
+                                 const Scenario& scenario, bool had_late_cut) {
+  return Review(report, history, scenario, had_late_cut)
+      .read(page_of(report, {.one_screen = true}));
 }
 
 }  // namespace ernstfall::claims

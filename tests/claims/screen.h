@@ -15,8 +15,9 @@ struct ScreenReview {
   std::size_t outages = 0;            // by the oracle
 };
 
+// An overdue order may cut the power after the history has ended, so the caller has to know of it.
 ScreenReview review_first_screen(const RunReport& report, const History& history,
-                                 const Scenario& scenario);
+                                 const Scenario& scenario, bool had_late_cut = false);
 
 std::string sentence_name(Msg id);
 

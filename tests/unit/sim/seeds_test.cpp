@@ -113,8 +113,10 @@ void judge_first_screen(const Simulation& simulation) {
   const LoadedRun run = load_run(simulation.last_run, catalogue()).value();
   // The oracle cannot tell our own lost link from an outage; judge_outage() covers those runs.
   if (!run.report.blind.empty()) return;
+  const bool had_late_cut =
+      contains(simulation.model.cuts, &Model::Cut::by, Model::Cut::By::late_order);
   const claims::ScreenReview review =
-      claims::review_first_screen(run.report, run.history, run.scenario);
+      claims::review_first_screen(run.report, run.history, run.scenario, had_late_cut);
   EXPECT_THAT(review.problems, IsEmpty()) << render(run.report, {.one_screen = true});
 }
 
@@ -160,7 +162,8 @@ void judge_heal(Simulation& simulation) {
   simulation.wait_for_keepers();
   EXPECT_TRUE(simulation.model.prod.on && simulation.model.load.on)
       << "a node stays without power until somebody types a command";
-  judge_user(simulation, was_free);
+  // The power control may refuse the supervisor too.
+  judge_user(simulation, was_free && !simulation.world.has_refused_power);
   simulation.world.mishaps = {};
   simulation.fill_own_disk(false);
   if (simulation.last_run.empty()) return;
