@@ -47,7 +47,9 @@ void judge_late_cut(const Simulation& simulation, const Model::Cut& cut) {
 }  // namespace
 
 bool has_failed_unseen(const Simulation& simulation) {
-  const auto verify = simulation.phases.find("verify");
+  // A run that has handed over to its supervisor looks at the nodes while it heals.
+  const auto verify =
+      simulation.phases.find(simulation.phases.contains("verify") ? "verify" : "collect");
   const bool has_touched = simulation.phases.contains("undo");
   return std::ranges::any_of(simulation.model.cuts, [&](const Model::Cut& cut) {
     return cut.by == By::failure &&
