@@ -60,12 +60,16 @@ late_order() { # SECONDS
 }
 not() { ! "$@"; }
 
-# The Primary's boot gives up its peer after three minutes, and the run waits two more for the service.
+# The Primary's boot gives up its peer after three minutes, and the run waits some more for the
+# service. The standby returns once the owner has heard of it, or after a quarter of an hour.
 standby_away() {
   prepare_mishap
   cat >"$work/before_off" <<END
 "$program" lab power --lab "$lab" "$standby" off
-setsid --fork sh -c 'sleep 420 && "$program" lab power --lab "$lab" "$standby" on' >/dev/null 2>&1
+setsid --fork sh -c '
+  timeout 900 sh -c "until [ -s $phone ]; do sleep 1; done"
+  "$program" lab power --lab "$lab" "$standby" on
+' >/dev/null 2>&1
 END
   while_users_upload disturbed run short-cut.yaml
   check "every acknowledged file reads back" nothing_is_lost
