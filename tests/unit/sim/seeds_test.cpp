@@ -114,10 +114,8 @@ void judge_first_screen(const Simulation& simulation) {
   // The oracle cannot tell our own lost link from an outage; judge_outage() covers those runs.
   if (!run.report.blind.empty()) return;
   // Nobody can tell a real loss of power from an order that is overdue.
-  const bool had_late_cut =
-      contains(simulation.model.cuts, &Model::Cut::by, Model::Cut::By::late_order) ||
-      (simulation.world.late_orders > 0 &&
-       contains(simulation.model.cuts, &Model::Cut::by, Model::Cut::By::failure));
+  const bool had_late_cut = std::ranges::any_of(
+      simulation.model.cuts, [](const Model::Cut& cut) { return cut.by != Model::Cut::By::order; });
   const claims::ScreenReview review =
       claims::review_first_screen(run.report, run.history, run.scenario, had_late_cut);
   EXPECT_THAT(review.problems, IsEmpty()) << render(run.report, {.one_screen = true});
