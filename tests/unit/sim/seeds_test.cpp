@@ -31,8 +31,11 @@ void judge_order(Simulation& simulation, const Machine& machine, const std::stri
   Model& model = simulation.model;
   const bool promotes = order.starts_with("drbdadm primary");
   const bool is_fault = order == "power off" || order.starts_with("apply");
-  const bool takes_over = &machine == &model.mirror &&
-                          (promotes || starts_with_any(order, {"mount ", "systemctl start"}));
+  // Once the fault is undone, the recovery serves users from a standby that is Primary already.
+  const bool is_recovery = machine.primary && simulation.phases.contains("settle");
+  const bool takes_over =
+      &machine == &model.mirror &&
+      (promotes || (!is_recovery && starts_with_any(order, {"mount ", "systemctl start"})));
   const bool leaves_standby =
       &machine == &model.mirror &&
       starts_with_any(order, {"systemctl stop", "umount", "drbdadm secondary"});
@@ -80,6 +83,15 @@ double true_outage_ms(const Simulation& simulation, Nanos joins, Nanos unseen) {
   for (const Model::Outage& outage : joined)
     longest = std::max(longest, std::min(outage.until, steady_now()) - outage.from);
   return to_ms(longest.count());
+}
+
+// The scenario's limit is not about the outage of a node that was lost, but the model counts it.
+const OutageResult& longest_of_any_cause(const RunReport& report) {
+  const OutageResult* longest = &report.longest_outage();
+  if (!report.has_lost_node) return *longest;
+  for (const OutageResult& outage : report.outages)
+    if (outage.lower_ms > longest->lower_ms) longest = &outage;
+  return *longest;
 }
 
 void judge_outage(const Simulation& simulation, const Scenario& scenario, const OutageResult& rto) {
@@ -230,7 +242,7 @@ void tell_a_story() {
                  (report->verdict == RunVerdict::pass || report->verdict == RunVerdict::violated));
     // These runs have not seen, or could not record, all that happened.
     const bool has_gaps = simulation.was_paused || simulation.disk_was_full;
-    if (!has_gaps) judge_outage(simulation, scenario, report->longest_outage());
+    if (!has_gaps) judge_outage(simulation, scenario, longest_of_any_cause(*report));
     if (!has_gaps) judge_first_screen(simulation);
     judge_hidden_outages(simulation, *report);
     EXPECT_TRUE(failed_check(*report, kSinglePrimary) == nullptr ||
