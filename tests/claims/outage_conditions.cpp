@@ -86,7 +86,8 @@ bool needs_no_test(C claim, O outage) {
 }
 
 bool has_operator(C claim, O outage) {
-  return claim.seen.first("operator.step", "", outage.began_after) <= outage.ended_by;
+  const TimeNs step = claim.seen.first("operator.step", "", outage.began_after);
+  return step != kNever && step <= outage.ended_by;
 }
 
 bool is_promoted_by(C claim, TimeNs until) {

@@ -22,8 +22,9 @@ using ::testing::IsEmpty;
 // No guard can know what happened after its look.
 bool could_be_known(const Simulation& simulation, std::optional<SteadyTime> since) {
   const Mishaps& mishaps = simulation.world.mishaps;
-  const bool is_slow =
-      mishaps.late_answers + mishaps.lost_answers > 0 || mishaps.line_down_until != SteadyTime();
+  const bool waits_for_power = mishaps.power_hangs && mishaps.power_down_until != SteadyTime();
+  const bool is_slow = mishaps.late_answers + mishaps.lost_answers > 0 ||
+                       mishaps.line_down_until != SteadyTime() || waits_for_power;
   return since && steady_now() - *since > (is_slow ? 3 * SimWorld::kLatestAnswer : 4s);
 }
 
@@ -32,10 +33,9 @@ void judge_order(Simulation& simulation, const Machine& machine, const std::stri
   const bool promotes = order.starts_with("drbdadm primary");
   const bool is_fault = order == "power off" || order.starts_with("apply");
   // Once the fault is undone, the recovery serves users from a standby that is Primary already.
-  const bool is_recovery = machine.primary && simulation.phases.contains("settle");
-  const bool takes_over =
-      &machine == &model.mirror &&
-      (promotes || (!is_recovery && starts_with_any(order, {"mount ", "systemctl start"})));
+  const bool is_recovery = machine.primary && simulation.phases.contains("undo");
+  const bool takes_over = &machine == &model.mirror && !is_recovery &&
+                          (promotes || starts_with_any(order, {"mount ", "systemctl start"}));
   const bool leaves_standby =
       &machine == &model.mirror &&
       starts_with_any(order, {"systemctl stop", "umount", "drbdadm secondary"});
@@ -94,17 +94,19 @@ const OutageResult& longest_of_any_cause(const RunReport& report) {
   return *longest;
 }
 
-void judge_outage(const Simulation& simulation, const Scenario& scenario, const OutageResult& rto) {
+void judge_outage(const Simulation& simulation, const Scenario& scenario, const RunReport& report) {
+  const OutageResult& own = report.longest_outage();
+  const OutageResult& rto = longest_of_any_cause(report);
   // The model knows when users are cut off, and not which answers came too late.
   const Traits& traits = simulation.model.traits;
-  if (!rto.lower_ms || traits.slow || traits.resync == Traits::Resync::slows_writes) return;
+  if (!own.lower_ms || traits.slow || traits.resync == Traits::Resync::slows_writes) return;
   // Probes see a pause only as exactly as they ask, and a request may wait out a short outage.
   constexpr Nanos kProbeTimeout = 2s;
   constexpr double kModelTickMs = 100;
   const double least_ms =
       true_outage_ms(simulation, scenario.stable - kProbeTimeout, kProbeTimeout);
   const double most_ms = true_outage_ms(simulation, scenario.stable + kProbeTimeout, 0s);
-  EXPECT_LE(*rto.lower_ms, most_ms + kModelTickMs) << "the outage was shorter";
+  EXPECT_LE(*own.lower_ms, most_ms + kModelTickMs) << "the outage was shorter";
   if (!rto.upper_ms || (!rto.outage_observed && least_ms < to_ms(kProbeTimeout.count()) + 1000))
     return;
   EXPECT_GE(*rto.upper_ms, least_ms - kModelTickMs) << "the outage was longer";
@@ -242,7 +244,7 @@ void tell_a_story() {
                  (report->verdict == RunVerdict::pass || report->verdict == RunVerdict::violated));
     // These runs have not seen, or could not record, all that happened.
     const bool has_gaps = simulation.was_paused || simulation.disk_was_full;
-    if (!has_gaps) judge_outage(simulation, scenario, longest_of_any_cause(*report));
+    if (!has_gaps) judge_outage(simulation, scenario, *report);
     if (!has_gaps) judge_first_screen(simulation);
     judge_hidden_outages(simulation, *report);
     EXPECT_TRUE(failed_check(*report, kSinglePrimary) == nullptr ||

@@ -12,7 +12,8 @@ TEST(FreshStart, CountsFromTheLatestStart) {
     root.write("/proc/uptime", "500.70 900.00\n");
     root.tool("systemctl", "printf '%s\\n\\n' " + stamps_us);
     root.write("/etc/arguments", "set -- cloud.service srv-cloud.mount\n");
-    root.write("/etc/script", read_file("harness/execution/run/guards/fresh_start.sh").value());
+    root.write("/etc/script",
+               testing_support::with_sourced("harness/execution/run/guards/fresh_start.sh"));
     return root.said("/dev/null", ". /etc/arguments; . /etc/script");
   };
   EXPECT_EQ(up_s("0 0"), "500\n");
