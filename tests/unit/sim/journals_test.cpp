@@ -91,7 +91,8 @@ TEST(Journals, TheScriptReadsBothDialectsOfDrbd) {
 15.5 prod kernel: drbd other: conn( Connected -> NetworkFailure ) 
 END
 esac)");
-  root.write("/etc/journals.sh", read_file("harness/commands/plan/journals.sh").value());
+  root.write("/etc/journals.sh",
+             testing_support::with_sourced("harness/commands/plan/journals.sh"));
   EXPECT_EQ(root.said("/dev/null", "sh /etc/journals.sh r0"),
             "first 10\nnow 99\nup 7 a\ndown 8 a\nlost 10 -\nback 11 -\nlost 12 mirror\nback 13 "
             "mirror\nend\n");

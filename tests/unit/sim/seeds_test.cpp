@@ -64,7 +64,8 @@ bool is_hidden(const Model::Outage& outage, const Mishaps& mishaps, Nanos unseen
 
 // The longest outage that began while the faults were tested. A pause shorter than `joins` does not end
 // it, unless one side is shorter than `unseen`, so that requests can wait it out.
-double true_outage_ms(const Simulation& simulation, Nanos joins, Nanos unseen) {
+double true_outage_ms(const Simulation& simulation, Nanos joins, Nanos unseen,
+                      const char* from = "inject") {
   const auto began = [&](const char* phase) {
     return simulation.phases.contains(phase) ? simulation.phases.at(phase) : SteadyTime::max();
   };
@@ -77,7 +78,7 @@ double true_outage_ms(const Simulation& simulation, Nanos joins, Nanos unseen) {
         joined.back().until - joined.back().from >= unseen)
       joined.back().until = outage.until;
     else if (outage.from < std::min(began("failback"), began("collect")))
-      joined.push_back({std::max(outage.from, began("inject")), outage.until});
+      joined.push_back({std::max(outage.from, began(from)), outage.until});
   }
   Nanos longest{};
   for (const Model::Outage& outage : joined)
@@ -103,8 +104,11 @@ void judge_outage(const Simulation& simulation, const Scenario& scenario, const 
   // Probes see a pause only as exactly as they ask, and a request may wait out a short outage.
   constexpr Nanos kProbeTimeout = 2s;
   constexpr double kModelTickMs = 100;
+  // A real failure may cut users off before the fault does, from which the report counts.
+  const char* const from =
+      report.has_lost_node && simulation.phases.contains("hold") ? "hold" : "inject";
   const double least_ms =
-      true_outage_ms(simulation, scenario.stable - kProbeTimeout, kProbeTimeout);
+      true_outage_ms(simulation, scenario.stable - kProbeTimeout, kProbeTimeout, from);
   const double most_ms = true_outage_ms(simulation, scenario.stable + kProbeTimeout, 0s);
   EXPECT_LE(*own.lower_ms, most_ms + kModelTickMs) << "the outage was shorter";
   if (!rto.upper_ms || (!rto.outage_observed && least_ms < to_ms(kProbeTimeout.count()) + 1000))
