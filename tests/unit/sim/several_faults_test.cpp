@@ -50,8 +50,9 @@ TEST(SeveralFaults, TheOperatorReactsToThePowerCutWhichComesOnTime) {
       ASSERT_TRUE(made) << simulation.refusal;
       const RunReport& report = made.value();
       const SteadyTime cut = orders.at("prod: power off");
-      EXPECT_NEAR((cut - orders.at("mirror: apply shape")) / 1.0s, at_s, 3);
-      EXPECT_NEAR((orders.at("mirror: drbdadm primary r0") - cut) / 1.0s, 15, 3);
+      constexpr std::chrono::duration<double> kSecond = 1s;
+      EXPECT_NEAR((cut - orders.at("mirror: apply shape")) / kSecond, at_s, 3);
+      EXPECT_NEAR((orders.at("mirror: drbdadm primary r0") - cut) / kSecond, 15, 3);
       EXPECT_TRUE(report.spoiled.empty()) << report.spoiled.english();
       EXPECT_EQ(report.rto.recovered_by, RecoveredBy::operator_steps);
       EXPECT_THAT(simulation.model.leftovers(), IsEmpty());

@@ -16,15 +16,15 @@ struct AbsentNode {
 };
 
 struct FirstAid {
-  std::vector<AbsentNode> absent;
-  Text findings;
-  Text to_do;             // what a person should do first
+  std::vector<AbsentNode> absent = {};
+  Text findings = {};
+  Text to_do = {};        // what a person should do first
   bool may_pass = false;  // a node or a link that returns by itself would change the advice
 
   // They lose nothing, and need nobody to make sure of anything. Empty: there are no such steps.
-  std::vector<OperatorStep> safe_steps;
-  bool starts_service = false;  // otherwise further advice follows them
-  std::string serves_from;      // the node to which they bring the volume, if they do
+  std::vector<OperatorStep> safe_steps = {};
+  bool starts_service = false;   // otherwise further advice follows them
+  std::string serves_from = {};  // the node to which they bring the volume, if they do
 };
 
 using Adviser = std::function<FirstAid(const NodeSet& nodes, const std::stop_token& stop)>;
