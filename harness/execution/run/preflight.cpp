@@ -11,6 +11,7 @@
 #include "harness/execution/run/recovery/runbook_steps.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/execution/run/series.h"
+#include "harness/execution/run/state/footprint.h"
 #include "harness/execution/run/state/targets.h"
 #include "harness/execution/run/timing/recovery_settings.h"
 #include "harness/execution/run/timing/timeouts.h"
