@@ -51,6 +51,9 @@ class Year : public Simulation {
  public:
   explicit Year(std::uint64_t seed)
       : Simulation({.service_start = 1s, .writeback = 0s},
+                   "ignore:\n"
+                   "  - {rule: drbd.unfenced, reason: a plain pair, until: '2030-01-01'}\n"
+                   "  - {rule: drbd.long-resync, reason: the defaults, until: '2030-01-01'}\n"
                    "notify: [{kind: ntfy, url: 'https://push.example.org/phone'}]"),
         fate_(seed) {
     world.phone = [this](const Write& request) {
