@@ -122,6 +122,7 @@ class Model {
     SteadyTime at = steady_now();
     std::optional<SteadyTime> on_at = {};
     bool was_flushing = false;
+    bool did_flushes_hang = false;          // for a standby that DRBD has not given up yet
     std::vector<std::string> dropped = {};  // of `user_files`
   };
 

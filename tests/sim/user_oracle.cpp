@@ -39,7 +39,8 @@ void judge_late_cut(const Simulation& simulation, const Model::Cut& cut) {
   EXPECT_LE(cut.on_at.value_or(SteadyTime::max()) - cut.at, kOnAgainWithin);
   EXPECT_THAT(simulation.world.news_told, Contains(OwnerNews::Kind::late_cut));
   if (!cut.machine->has_drbd) return;
-  EXPECT_THAT(cut.dropped, IsEmpty()) << "nothing flushed while the order was overdue";
+  EXPECT_TRUE(cut.dropped.empty() || (cut.was_flushing && cut.did_flushes_hang))
+      << "nothing flushed while the order was overdue";
   EXPECT_TRUE(simulation.model.is_split() ||
               contains(simulation.world.news_told, OwnerNews::Kind::files_at_risk));
 }

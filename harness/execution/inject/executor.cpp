@@ -64,7 +64,8 @@ Status Executor::still_wanted(const Action& action, const std::stop_token& stop)
   return fail(Errc::cancelled, "stopped before this was begun: {}", describe(action));
 }
 
-Result<std::string> Executor::perform(const Action& action, const std::stop_token& stop) {
+Result<std::string> Executor::perform(const Action& action, const std::stop_token& stop,
+                                      const LookAgain& look_again) {
   ERNSTFALL_CHECK(still_wanted(action, stop));
   const auto silent = [](const Status& status) -> Result<std::string> {
     if (!status) return tl::unexpected(status.error());
@@ -72,7 +73,7 @@ Result<std::string> Executor::perform(const Action& action, const std::stop_toke
   };
   return std::visit(
       Overloaded{[&](const RemoteAction& a) { return silent(run_remote(a, stop)); },
-                 [&](const SwitchPower& a) { return silent(run_power(a, stop)); },
+                 [&](const SwitchPower& a) { return silent(run_power(a, stop, look_again)); },
                  [&](const ReviveAction& a) { return silent(run_revive(a, stop)); },
                  [&](const UploadAction& a) { return silent(run_upload(nodes_, a, stop)); },
                  [&](const ScriptAction& a) {
@@ -147,14 +148,15 @@ Status Executor::run_remote(const RemoteAction& action, const std::stop_token& s
   }
 }
 
-Status Executor::run_power(const SwitchPower& action, const std::stop_token& stop) {
+Status Executor::run_power(const SwitchPower& action, const std::stop_token& stop,
+                           const LookAgain& look_again) {
   Power* power = nodes_.power(action.node);
   if (power == nullptr)
     return fail_at(Errc::unsupported, action.node, "this node has no power control");
   const auto in_time = [this] { return Deadline::after(scaled(kPowerOrderMax)); };
   if (action.operation == SwitchPower::Operation::on) return power->on(in_time(), stop);
   const int orders_before = power->sent().orders;
-  ERNSTFALL_CHECK(power->off(in_time(), stop));
+  ERNSTFALL_CHECK(power->off(in_time(), stop, look_again));
   if (action.operation == SwitchPower::Operation::off) return {};
   // An order that had to be repeated may arrive twice, and must find the node still off.
   const bool was_repeated = power->sent().orders > orders_before + 1;

@@ -45,7 +45,8 @@ class Executor {
   explicit Executor(const NodeSet& nodes) : nodes_(nodes) {}
 
   // A script's first line of stdout; empty for other actions.
-  Result<std::string> perform(const Action& action, const std::stop_token& stop);
+  Result<std::string> perform(const Action& action, const std::stop_token& stop,
+                              const LookAgain& look_again = {});
   // Runs a fault's apply script. With `at_ns`, the effect begins at that time on the node's wall
   // clock: the script starts early and waits, so its start-up time adds no skew.
   struct Begun {
@@ -81,7 +82,8 @@ class Executor {
   Result<std::string> system_state(const std::string& node, Deadline deadline,
                                    const std::stop_token& stop);
   Status run_remote(const RemoteAction& action, const std::stop_token& stop);
-  Status run_power(const SwitchPower& action, const std::stop_token& stop);
+  Status run_power(const SwitchPower& action, const std::stop_token& stop,
+                   const LookAgain& look_again = {});
   Status run_revive(const ReviveAction& action, const std::stop_token& stop);
   Result<std::string> run_script(const std::string& node, const std::string& token,
                                  const std::string& script, const Argv& args, Deadline deadline,

@@ -81,7 +81,7 @@ Result<Injector::Began> Injector::carry_out(const FaultPlan& plan, const StartSi
         return tl::unexpected(said.error());
       if (first && said) begun_ns = said->begun_ns;
     } else {
-      ERNSTFALL_CHECK(executor_.perform(action, stop));
+      ERNSTFALL_CHECK(executor_.perform(action, stop, start.look_again));
     }
     if (first) began = Began{sent, clock.now(), false, begun_ns};
   }
@@ -219,6 +219,7 @@ Status Injector::finish_undo(int id, const FaultPlan& plan, bool confirmed, Dead
     event(kinds::kFaultNotConfirmed, plan, id, put_message("why", undone->seen, {}));
   event(kinds::kFaultUndone, plan, id, put_message("by", undone->seen, {}));
   journal_.note(Record::clean, clean_record(id, undone->seen.english(), undone->watch));
+  if (!undone->boot_id.empty() && !undone->watch) listener_.is_back(plan.node, undone->boot_id);
   return {};
 }
 

@@ -38,6 +38,7 @@ struct StartSignal {
   std::optional<SteadyTime> at;           // none: as soon as possible
   std::optional<NodeClock> clock;         // of the node, measured just before
   std::optional<TimeNs> held_since = {};  // users were held back for it, which counts as its effect
+  LookAgain look_again = {};
 };
 
 class Injector {

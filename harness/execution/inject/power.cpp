@@ -52,8 +52,8 @@ std::unique_ptr<PowerSwitch> make_libvirt_switch(const PowerConfig& config) {
 
 }  // namespace
 
-Status Power::off(Deadline deadline, const std::stop_token& stop) {
-  ERNSTFALL_CHECK(set(false, deadline, stop));
+Status Power::off(Deadline deadline, const std::stop_token& stop, const LookAgain& look_again) {
+  ERNSTFALL_CHECK(cut(deadline, stop, look_again));
   const std::lock_guard lock(mutex_);
   sent_.has_cut = true;
   return {};

@@ -7,6 +7,7 @@
 // make_power().
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <stop_token>
 #include <string>
@@ -21,13 +22,16 @@ namespace ernstfall {
 // How long a power control may take to carry out an order; scaled.
 inline constexpr Nanos kPowerOrderMax = std::chrono::seconds(60);
 
+// Asks the guards once more, because their last look is too long ago. Empty: there are none.
+using LookAgain = std::function<Status()>;
+
 class Power {
  public:
   virtual ~Power() = default;
   // Both return only after the power control itself reports the new state; both are idempotent, and
   // send nothing once `stop` was requested. Off is a power cut, never a shutdown.
   Status on(Deadline deadline, const std::stop_token& stop) { return set(true, deadline, stop); }
-  Status off(Deadline deadline, const std::stop_token& stop);
+  Status off(Deadline deadline, const std::stop_token& stop, const LookAgain& look_again = {});
   virtual Result<bool> is_on(Deadline deadline, const std::stop_token& stop) = 0;
 
   // The orders to switch off that may have been accepted. An order that got no clear answer is
@@ -48,6 +52,10 @@ class Power {
 
  private:
   virtual Status set(bool want_on, Deadline deadline, const std::stop_token& stop) = 0;
+  // A control that asks nothing before its order has no need to look again.
+  virtual Status cut(Deadline deadline, const std::stop_token& stop, const LookAgain& /*unused*/) {
+    return set(false, deadline, stop);
+  }
 
   mutable Mutex mutex_;
   Sent sent_;

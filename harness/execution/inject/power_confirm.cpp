@@ -14,6 +14,8 @@ constexpr Nanos kOneTry = std::chrono::seconds(15);  // scaled
 // Pause between polls: short at first, then longer to spare a provider's API.
 constexpr Nanos kFirstPause = std::chrono::milliseconds(100);
 constexpr Nanos kLongestPause = std::chrono::seconds(2);
+// The standby may fail while a power control keeps us waiting.
+constexpr Nanos kLookHoldsFor = std::chrono::seconds(2);
 
 bool may_pass(const Error& error) {
   return error.code == Errc::unreachable || error.code == Errc::timeout ||
@@ -65,6 +67,15 @@ class ConfirmedPower final : public Power {
   }
 
   Status set(bool want_on, Deadline deadline, const std::stop_token& stop) override {
+    return switch_to(want_on, deadline, stop, {});
+  }
+  Status cut(Deadline deadline, const std::stop_token& stop, const LookAgain& look_again) override {
+    return switch_to(false, deadline, stop, look_again);
+  }
+
+  Status switch_to(bool want_on, Deadline deadline, const std::stop_token& stop,
+                   const LookAgain& look_again) {
+    const Deadline look_holds = Deadline::after(kLookHoldsFor);
     const PowerState wanted = want_on ? PowerState::on : PowerState::off;
     bool ordered = false;
     std::optional<Error> verdict;  // when there is no more time
@@ -77,6 +88,7 @@ class ConfirmedPower final : public Power {
         trouble = state.error();
       } else if (!ordered) {
         // The previous query may have been slow.
+        if (look_again && look_holds.expired()) ERNSTFALL_CHECK(look_again());
         if (stop.stop_requested())
           return fail_at(Errc::cancelled, where(), "stopped before the power was switched");
         // Retry on failure: safe even if the first arrived, as both request the same.

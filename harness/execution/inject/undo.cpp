@@ -48,7 +48,7 @@ class Undoing {
     // Only now: until the effect is proven gone the dead-man stays as a second chance.
     ERNSTFALL_CHECK(perform(entry_.disarm, stop));
     ERNSTFALL_CHECK(observe(entry_.disarmed, stop));
-    return Undone{seen_by_, is_same_boot_, watch()};
+    return Undone{seen_by_, is_same_boot_, watch(), boot_id_};
   }
 
  private:

@@ -19,12 +19,16 @@ struct UndoListener {
   Say waits = [](std::string_view) {};  // gets what the undo waits for before its first step
   // Gets the reason once the power control has failed for a minute. The undo goes on.
   std::function<void(const Text& why)> overdue = [](const Text&) {};
+  // The injector calls it for a node that has returned from a restart, and awaits no further order.
+  std::function<void(const std::string& node, const std::string& boot_id)> is_back =
+      [](const std::string&, const std::string&) {};
 };
 
 struct Undone {
   Text seen;
   bool never_went_down = false;        // a node that was expected to come back
   std::optional<OrdersAwaited> watch;  // it may yet lose its power
+  std::string boot_id;                 // with which it is back; empty if the fault restarts no node
 };
 
 // Undoes a fault and proves it, then disarms the dead-man and proves that no mark is left. An order

@@ -44,6 +44,7 @@ time_is_up() {
 start_companions() { # SECONDS
   read_clock
   seconds=$1 began=$now_ms
+  # shellcheck disable=SC2033 # the program is meant
   cut -d ' ' -f 1 "$room/companions" | xargs systemctl start || no "systemd does not take the unit"
   while read -r unit _ ports; do
     until has_come_up "$unit" "$ports" || time_is_up; do sleep 0.5; done

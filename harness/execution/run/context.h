@@ -84,7 +84,13 @@ struct RunContext {
   std::atomic<bool> has_new_cut = false;  // a late one, after which the service may need its repair
   Mutex healing_mutex = {};
   Mutex nodes_mutex = {};
-  std::set<std::string> excused_nodes = {};  // a fault may restart them, or their failure is named
+  // Once for each fault that may restart it, and for a failure that is named already.
+  std::multiset<std::string> excused_nodes = {};
+  struct Return {
+    std::string boot_id;
+    TimeNs at = 0;
+  };
+  std::map<std::string, Return> returned_nodes = {};  // from a fault that has restarted them
   TimeNs nodes_seen_at = 0;
   Mutex unproven_mutex = {};
   std::vector<std::function<Status(Deadline)>> unproven =

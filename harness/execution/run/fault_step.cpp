@@ -102,8 +102,8 @@ Status prepare_together(RunContext& run, const PlannedStep& planned, std::vector
 }
 
 // All begin at one stated moment: their scripts are on the nodes by then and wait for it.
-void apply_together(RunContext& run, std::vector<Target>& targets, int step,
-                    std::optional<TimeNs> held_since, const std::stop_token& stop) {
+void apply_together(RunContext& run, const PlannedStep& planned, std::vector<Target>& targets,
+                    int step, std::optional<TimeNs> held_since, const std::stop_token& stop) {
   std::optional<SteadyTime> at;
   if (targets.size() > 1) {
     Nanos slowest{};
@@ -111,9 +111,12 @@ void apply_together(RunContext& run, std::vector<Target>& targets, int step,
       if (target.clock) slowest = std::max(slowest, target.clock->command_time);
     at = steady_now() + std::clamp(3 * slowest, kLeadMin, kLeadMax);
   }
+  // Of several targets, the guards would take the first that is down for a reason to refuse.
+  LookAgain look_again;
+  if (targets.size() == 1) look_again = [&] { return check_guards_now(run, planned, stop); };
   in_parallel(targets, [&](Target& target) {
     run.injector->apply(target.id, target.plan, target.outcome,
-                        {step, at, target.clock, held_since}, stop);
+                        {step, at, target.clock, held_since, look_again}, stop);
   });
 }
 
@@ -288,7 +291,7 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, const StepRole& r
       run.board->wait_for_acknowledgement(Deadline::after(kAcknowledgementMax), stop);
     excuse_targets(run, planned);
     if (role.on_apply) role.on_apply();
-    apply_together(run, targets, step, protection.began_at(), stop);
+    apply_together(run, planned, targets, step, protection.began_at(), stop);
     for (const Target& target : targets) {
       if (target.outcome.confirmed) continue;
       end = StepEnd::not_seen;

@@ -87,6 +87,15 @@ void look_for_late_order(RunContext& run) {
   run.order_watch->look({});
 }
 
+// A node may fail after the recovery, while it is compared with its state before.
+bool are_cut_off_again(RunContext& run) {
+  if (!run.touched || run.emergency || run.is_taken_over()) return false;
+  const JournalState owed = run.journal->state();
+  if (owed.open(UndoEntry::Stage::fault) != nullptr || owed.open(kServiceUndoId) != nullptr)
+    return false;
+  return (owed.has_open_undo() || !run.service_stable()) && users_are_cut_off(run.nodes, owed, {});
+}
+
 }  // namespace
 
 // A run that was taken over must not act through its own journal any more.
@@ -149,10 +158,12 @@ void heal_the_rest(RunContext& run) {
   run.is_past_recovery = true;
   look_for_late_order(run);
   if (run.touched || run.aborted) name_real_failures(run);
+  const bool has_relapsed = are_cut_off_again(run);
+  if (has_relapsed) serve_users(run);
   const JournalState owed = run.journal->state();
   const UndoEntry* const failback = owed.open(UndoEntry::Stage::restore);
-  const bool was_late = !run.unproven.empty() || owed.is_watched() || owed.late_cut ||
-                        (failback != nullptr && failback->state == Open::owed);
+  const bool was_late = has_relapsed || !run.unproven.empty() || owed.is_watched() ||
+                        owed.late_cut || (failback != nullptr && failback->state == Open::owed);
   const bool can_go_on = owed.has_open_undo() && !owed.is_pending() && !run.stopped() &&
                          owed.open(UndoEntry::Stage::fault) == nullptr;
   const bool is_stranded = run.emergency && failback != nullptr;

@@ -29,12 +29,21 @@ void record_loss(RunContext& run, const std::string& node, TimeNs after, const T
   run.abort(what);
 }
 
+// The boot with which the run began stands for it, if no fault has restarted the node.
+RunContext::Return last_return(RunContext& run, const std::string& node) {
+  const std::lock_guard lock(run.nodes_mutex);
+  if (run.returned_nodes.contains(node)) return run.returned_nodes.at(node);
+  const Result<std::string> boot_id = run.plan.state.find(node)->word("boot");
+  return {boot_id.value_or("")};
+}
+
 void name_failure(RunContext& run, const std::string& node, Msg how) {
+  const TimeNs seen_at = std::max(run.nodes_seen_at, last_return(run, node).at);
   {
     const std::lock_guard lock(run.nodes_mutex);
     run.excused_nodes.insert(node);
   }
-  record_loss(run, node, run.nodes_seen_at, {Msg::end_real_failure, {inner({how, {node}})}});
+  record_loss(run, node, seen_at, {Msg::end_real_failure, {inner({how, {node}})}});
 }
 
 }  // namespace
@@ -79,6 +88,12 @@ void excuse_targets(RunContext& run, const PlannedStep& planned) {
   for (const FaultPlan& plan : planned.plans) run.excused_nodes.insert(plan.node);
 }
 
+void end_excuse(RunContext& run, const std::string& node, const std::string& boot_id) {
+  const std::lock_guard lock(run.nodes_mutex);
+  run.excused_nodes.extract(node);
+  run.returned_nodes[node] = {boot_id, run.clock.now()};
+}
+
 void name_real_failures(RunContext& run) {
   using namespace lost_nodes;
   if (cluster_may_reset_nodes(run) || run.is_taken_over()) return;
@@ -94,8 +109,8 @@ void name_real_failures(RunContext& run) {
   // A node may also be silent because this machine is banned, or has lost its link.
   std::optional<FirstAid> aid;
   for (std::size_t i = 0; i < names.size(); ++i) {
-    const Result<std::string> before = run.plan.state.find(names[i])->word("boot");
-    if (boot_ids[i] && before && *boot_ids[i] != *before)
+    const std::string before = last_return(run, names[i]).boot_id;
+    if (boot_ids[i] && !before.empty() && *boot_ids[i] != before)
       name_failure(run, names[i], Msg::end_node_restarted);
     if (boot_ids[i]) continue;
     if (!aid) aid = run.options.advise(run.nodes, {});

@@ -74,6 +74,7 @@ Status prepare_order_watch(RunContext& run);
 // no further fault may begin.
 bool watch_overdue_orders(RunContext& run);
 void excuse_targets(RunContext& run, const PlannedStep& planned);
+void end_excuse(RunContext& run, const std::string& node, const std::string& boot_id);
 // Names each node that has restarted or is away, although no fault can have caused that.
 void name_real_failures(RunContext& run);
 

@@ -202,7 +202,9 @@ Status prepare_run(RunContext& run) {
     if (users_are_cut_off(run.nodes, run.journal->state(), {}))
       raise_emergency(*run.journal, run.options.on_emergency, why);
   };
-  run.injector->tell_of_undos({.waits = run.say, .overdue = overdue});
+  run.injector->tell_of_undos({.waits = run.say,
+                               .overdue = overdue,
+                               .is_back = std::bind_front(end_excuse, std::ref(run))});
   ERNSTFALL_CHECK(prepare_order_watch(run));
   ERNSTFALL_CHECK(start_watchers(run, kubernetes));
   ERNSTFALL_CHECK(start_traffic(run));

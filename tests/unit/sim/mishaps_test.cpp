@@ -170,6 +170,34 @@ TEST(Mishaps, ARealFailureIsNamedWithTheAdviceOfCheck) {
   });
 }
 
+TEST(Mishaps, AStandbyThatFailsWhileThePowerControlHangsKeepsThePrimaryOn) {
+  in_simulated_time(1, [] {
+    InUse simulation;
+    simulation.cluster.guards.lose_unflushed_writes = true;
+    simulation.at("inject", 0s, [&] {
+      simulation.world.mishaps.power_hangs = true;
+      simulation.world.mishaps.power_down_until = steady_now() + 10s;
+    });
+    simulation.at("inject", 1s, [&] { simulation.lose(simulation.model.mirror, 2min); });
+    simulation.on("power off", [] { ADD_FAILURE() << "it takes the last good copy"; });
+    simulation.cut_power();
+    EXPECT_THAT(join(simulation.model.trace, "\n"), HasSubstr("last-good-copy"));
+    EXPECT_THAT(simulation.page(), HasSubstr("a real failure"));
+  });
+}
+
+TEST(Mishaps, ANodeThatFailsAgainAfterItsReturnIsNamedAndServesAgain) {
+  in_simulated_time(1, [] {
+    InUse simulation({.boot_wait = 3min});
+    simulation.at("verify", 0s, [&] { simulation.lose(simulation.model.prod, 20min); });
+    simulation.cut_power();
+    EXPECT_THAT(simulation.page(), HasSubstr("a real failure"));
+    EXPECT_THAT(simulation.world.told,
+                ElementsAre(HasSubstr("prod is switched off"), "served again"));
+    EXPECT_EQ(simulation.model.server(), &simulation.model.prod);
+  });
+}
+
 // The orders that change something. Between two of them, a run only looks and waits.
 bool is_step(const std::string& order) {
   return starts_with_any(order, {"arm", "apply", "undo ", "disarm", "power", "secure_writes",

@@ -22,9 +22,8 @@ using ::testing::IsEmpty;
 // No guard can know what happened after its look.
 bool could_be_known(const Simulation& simulation, std::optional<SteadyTime> since) {
   const Mishaps& mishaps = simulation.world.mishaps;
-  const bool waits_for_power = mishaps.power_hangs && mishaps.power_down_until != SteadyTime();
-  const bool is_slow = mishaps.late_answers + mishaps.lost_answers > 0 ||
-                       mishaps.line_down_until != SteadyTime() || waits_for_power;
+  const bool is_slow =
+      mishaps.late_answers + mishaps.lost_answers > 0 || mishaps.line_down_until != SteadyTime();
   return since && steady_now() - *since > (is_slow ? 3 * SimWorld::kLatestAnswer : 4s);
 }
 
@@ -167,6 +166,12 @@ void judge_losses(Simulation& simulation, const RpoResult& rpo, bool has_gaps) {
   EXPECT_TRUE(lost == 0 || !promises_no_loss(simulation)) << "protected users lose writes";
   if (has_gaps) return;
   EXPECT_EQ(rpo.acknowledged, acknowledged);
+  // A node that is lost during the read-back may take writes that were there when they were read.
+  const bool is_cut_meanwhile =
+      std::ranges::any_of(simulation.model.cuts, [&](const Model::Cut& cut) {
+        return simulation.phases.contains("collect") && cut.at >= simulation.phases.at("collect");
+      });
+  if (is_cut_meanwhile) return;
   EXPECT_GE(rpo.lost + rpo.unaudited, lost) << "it misses lost writes";
 }
 
