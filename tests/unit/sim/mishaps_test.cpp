@@ -63,6 +63,9 @@ TEST(Mishaps, AnOrderWithinItsTimeTakesNoFileAfterAStopOrADeath) {
         });
         simulation.cut_power();
         ASSERT_EQ(simulation.model.cuts.size(), 1U);
+        // The model's flushes would hide a loss that real ones only make less likely.
+        EXPECT_GT(simulation.model.outages.front().until, simulation.model.cuts.front().at)
+            << "users were let in before the order arrived";
         EXPECT_THAT(simulation.model.user_files_missing_on(simulation.model.prod), IsEmpty());
         EXPECT_THAT(simulation.model.leftovers(), IsEmpty());
       });
