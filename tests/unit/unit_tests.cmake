@@ -33,13 +33,16 @@ endif()
 
 file(GLOB_RECURSE unclaimed_tests CONFIGURE_DEPENDS unit/*_test.cpp)
 
-# unit_tests(NAME SECONDS DEPENDENCY... [TIER TIER] [LONG FILTER] [FOLDERS FOLDER...])
+# unit_tests(NAME SECONDS DEPENDENCY... [TIER TIER] [LOAD KIND] [LONG FILTER] [FOLDERS FOLDER...])
 # The sources are in the folder called NAME, or else in the given folders below tests/unit.
 # The tier is fast unless given. The cases in GoogleTest's FILTER are left to the default tier, as unit.NAME.long.
 function(unit_tests name seconds)
-  cmake_parse_arguments(PARSE_ARGV 2 unit "" "TIER;LONG" FOLDERS)
+  cmake_parse_arguments(PARSE_ARGV 2 unit "" "TIER;LOAD;LONG" FOLDERS)
   if(NOT unit_TIER)
     set(unit_TIER fast)
+  endif()
+  if(NOT unit_LOAD)
+    set(unit_LOAD light)
   endif()
   set(program tests_with_${name})
   foreach(group ${unity_test_groups})
@@ -68,7 +71,8 @@ function(unit_tests name seconds)
   file(CREATE_LINK ${program} ${CMAKE_BINARY_DIR}/test_${name} SYMBOLIC)
   add_custom_target(test_${name})
   add_dependencies(test_${name} ${program})
-  ernstfall_test(unit.${name} ${unit_TIER} ${seconds} COMMAND ${CMAKE_BINARY_DIR}/test_${name} --gtest_filter=*-${unit_LONG})
+  ernstfall_test(unit.${name} ${unit_TIER} ${seconds} LOAD ${unit_LOAD}
+                 COMMAND ${CMAKE_BINARY_DIR}/test_${name} --gtest_filter=*-${unit_LONG})
   if(unit_LONG)
     ernstfall_test(unit.${name}.long default 100 LOAD background
                    COMMAND ${CMAKE_BINARY_DIR}/test_${name} --gtest_filter=${unit_LONG})
@@ -98,7 +102,7 @@ unit_tests(analysis 30 ernstfall_reports ernstfall_process
                    analysis/plan analysis/run analysis/suite analysis/trend)
 unit_tests(reports 40 ernstfall_reports ernstfall_process LONG SuiteFolders.*)
 unit_tests(faults 110 ernstfall_faults ernstfall_process)
-unit_tests(node_scripts 500 ernstfall_faults ernstfall_process TIER default)
+unit_tests(node_scripts 400 ernstfall_faults ernstfall_process TIER default LOAD machine)
 unit_tests(inject 110 ernstfall_inject ernstfall_mocks)
 unit_tests(run 90 ernstfall_run ernstfall_rehearsal ernstfall_reports ernstfall_mocks
            FOLDERS execution/run)

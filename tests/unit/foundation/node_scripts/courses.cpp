@@ -73,6 +73,8 @@ Course course_of(const FaultType& type, const Argv& with, const Argv& states) {
   add_scripts<ScriptSees>(plan->confirm, course);
   add_scripts<ScriptAction>(plan->undo, course);
   add_scripts<ScriptSees>(plan->undone, course);
+  // These two steps are the same for all faults that outlast a reboot, and for all others.
+  if (step.fault != "disk.inodes" && step.fault != "drbd.disconnect") return course;
   add_scripts<ScriptAction>(plan->disarm, course);
   add_scripts<ScriptSees>(plan->disarmed, course);
   return course;

@@ -4,11 +4,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <iostream>
 #include <set>
+#include <thread>
 
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/parallel.h"
 #include "harness/foundation/core/text.h"
 #include "tests/unit/foundation/node_scripts/courses.h"
 
@@ -52,6 +55,14 @@ class Sweep {
         if (call.has_answered) spoil(node, step, sound.result, call, Spoil::silent);
       }
     }
+  }
+
+  void add(const Sweep& other) {
+    hidden.insert(other.hidden.begin(), other.hidden.end());
+    used_.insert(other.used_.begin(), other.used_.end());
+    failed += other.failed;
+    silenced += other.silenced;
+    excused += other.excused;
   }
 
   Argv unused_excuses() const {
@@ -104,11 +115,30 @@ class Sweep {
   std::set<std::pair<std::string, int>> tried_;
 };
 
+// Each script has a sweep of its own, so that what is tried does not depend on the threads' pace.
+Sweep sweep_each_script(const std::vector<Course>& courses) {
+  Argv scripts;
+  for (const Course& course : courses) add_once(scripts, course.steps.front().script);
+  std::vector<Sweep> sweeps(scripts.size());
+  std::atomic<std::size_t> next = 0;
+  const std::vector<int> processors(std::max(1U, std::thread::hardware_concurrency()));
+  in_parallel(processors, [&](int /*processor*/) {
+    for (std::size_t at = next++; at < scripts.size(); at = next++)
+      for (const Course& course : courses)
+        if (course.steps.front().script == scripts[at]) sweeps[at].follow(course);
+  });
+  Sweep all;
+  for (const Sweep& sweep : sweeps) all.add(sweep);
+  return all;
+}
+
 TEST(FailingCommands, NoScriptReportsASuccessThatItHasNotSeen) {
   const char* const only = std::getenv("ERNSTFALL_COURSE");  // NOLINT(concurrency-mt-unsafe)
-  Sweep sweep;
-  for (const Course& course : all_courses())
-    if (only == nullptr || matches_glob(only, course.title)) sweep.follow(course);
+  std::vector<Course> courses = all_courses();
+  std::erase_if(courses, [only](const Course& course) {
+    return course.steps.empty() || (only != nullptr && !matches_glob(only, course.title));
+  });
+  const Sweep sweep = sweep_each_script(courses);
   std::cout << fmt::format("{} calls fail and {} are silent; {} are excused; {} places hide it\n",
                            sweep.failed, sweep.silenced, sweep.excused, sweep.hidden.size());
   EXPECT_GT(sweep.failed, 0U);
