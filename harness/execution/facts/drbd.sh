@@ -22,6 +22,9 @@ boot_service() {
   esac
 }
 version() { grep '^version:' /proc/drbd; }
+utils_version() {
+  said=$(never_silent drbdadm --version) && printf '%s\n' "$said" | sed -n 's/^DRBDADM_VERSION=//p'
+}
 # The newest first. DRBD 8.4 logs by device, not by resource.
 role_log() {
   minor=$(must events2 "$1" | sed -n 's/.* minor:\([0-9]*\).*/\1/p' | head -n 1)
@@ -52,6 +55,7 @@ addresses() {
 
 tell version version
 [ -e /proc/drbd ] || tell unloaded true
+tell utils utils_version
 tell events2 events2 "$1"
 tell generations generations "$1"
 tell boot-wait boot_wait

@@ -88,6 +88,7 @@ class Pricing {
     if (!(reach.takes_copies || reach.disturbs_links || may_fail_writes) ||
         std::ranges::none_of(targets, has_copy))
       return;
+    if (!rehearses(step)) add_defective_versions();
     // A rehearsal takes the copy away only for a moment, however long it lasts.
     Nanos apart = (rehearses(step) ? Nanos() : hold) + cluster_.scaled(kAroundFault);
     // What users wrote meanwhile takes as long again at most: the line carries it every day.
@@ -123,6 +124,15 @@ class Pricing {
     price_.resync_max = longest && price_.resync_max
                             ? std::optional(*price_.resync_max + *longest * times)
                             : std::nullopt;
+  }
+
+  void add_defective_versions() {
+    for (const CrashCost& cost : price_.crash_costs)
+      if (!cost.defective_versions.empty())
+        add_once(price_.side_effects,
+                 fmt::format("{} has {}, whose known defects can lose acknowledged writes after a "
+                             "crash or a cut link; see `ernstfall check`",
+                             cost.node, cost.defective_versions));
   }
 
   void add_side_effects(const FaultStep& step, const FaultType& type, const FaultReach& reach) {

@@ -24,6 +24,7 @@ struct CrashCost {
   std::string node;
   std::string resource;
   CrashResync resync;
+  std::string defective_versions = {};  // defective_drbd_versions() of that node
 };
 void json_fields(JsonFields& fields, CrashCost& cost);
 

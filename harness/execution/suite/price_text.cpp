@@ -73,6 +73,7 @@ void json_fields(JsonFields& fields, CrashCost& cost) {
   fields("resource", cost.resource);
   fields("bytes", cost.resync.bytes);
   fields("by_checksums", cost.resync.by_checksums);
+  fields.if_set("defective_versions", cost.defective_versions);
   if (fields.input() != nullptr)
     fields("max_bytes_per_s", cost.resync.max_bytes_per_s);
   else

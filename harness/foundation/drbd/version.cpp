@@ -1,4 +1,4 @@
-// version: reads the numbers of a version.
+// version: reads the numbers of a version, and knows which have defects.
 #include "harness/foundation/drbd/version.h"
 
 #include <algorithm>
@@ -19,6 +19,25 @@ std::optional<VersionNumbers> version_numbers(const std::string& text) {
     numbers[i] = static_cast<int>(number);
   }
   return numbers;
+}
+
+bool drbd_loses_writes(const VersionNumbers& drbd) {
+  const VersionNumbers fixed =
+      drbd < VersionNumbers{9, 3, 0} ? VersionNumbers{9, 2, 21} : VersionNumbers{9, 3, 5};
+  return drbd >= VersionNumbers{9, 0, 0} && drbd < fixed;
+}
+
+bool drbd_utils_skip_an_extent(const VersionNumbers& utils) {
+  return utils >= VersionNumbers{9, 33, 0} && utils < VersionNumbers{9, 36, 0};
+}
+
+std::string defective_drbd_versions(const std::string& drbd, const std::string& utils) {
+  std::vector<std::string> names;
+  if (const auto numbers = version_numbers(drbd); numbers && drbd_loses_writes(*numbers))
+    names.push_back("DRBD " + drbd);
+  if (const auto numbers = version_numbers(utils); numbers && drbd_utils_skip_an_extent(*numbers))
+    names.push_back("drbd-utils " + utils);
+  return join(names, " and ");
 }
 
 }  // namespace ernstfall

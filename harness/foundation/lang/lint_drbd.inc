@@ -96,5 +96,11 @@ MESSAGE(lint_next_kernel_why, "The next kernel has no DRBD module, or a differen
 MESSAGE(lint_next_kernel_none, "{0} has no module", "{0} hat kein Modul")
 MESSAGE(lint_next_kernel_other, "{0} has {1}, {2} is running", "{0} hat {1}, es läuft {2}")
 MESSAGE(lint_divergence, "with this DRBD version the copies can diverge silently", "diese Version von DRBD kann die Kopien unbemerkt auseinanderlaufen lassen")
-MESSAGE(lint_divergence_why, "When a node without a disk is Primary, a replica can miss writes and still say UpToDate.",
-        "Ist ein Knoten ohne Platte Primary, können einer Replik Schreibvorgänge fehlen, und sie meldet trotzdem UpToDate.")
+MESSAGE(lint_divergence_why, "When a node without a disk is Primary, a replica can miss writes and still say UpToDate. That is fixed in 9.2.21 and 9.3.5.",
+        "Ist ein Knoten ohne Platte Primary, können einer Replik Schreibvorgänge fehlen, und sie meldet trotzdem UpToDate. Das ist in 9.2.21 und 9.3.5 behoben.")
+MESSAGE(lint_module_version, "this DRBD version can lose acknowledged writes", "diese Version von DRBD kann bestätigte Schreibvorgänge verlieren")
+MESSAGE(lint_module_version_why, "After a crash or the loss of a peer, a resync can overwrite them, or the copies differ although both say UpToDate. Injected faults can cause that too. It is fixed in 9.2.21 and 9.3.5.",
+        "Nach einem Absturz oder dem Verlust eines Peers kann ein Resync sie überschreiben, oder die Kopien unterscheiden sich, obwohl beide UpToDate melden. Auch ausgelöste Fehler können dazu führen. Das ist in 9.2.21 und 9.3.5 behoben.")
+MESSAGE(lint_utils_version, "with this version of drbd-utils a resync can be incomplete", "mit dieser Version von drbd-utils kann ein Resync unvollständig bleiben")
+MESSAGE(lint_utils_version_why, "After a crash of the Primary, versions 9.33 to 9.35 can leave the last 4 MiB of the device out of the resync, so the copies differ there. That is fixed in 9.36.",
+        "Nach einem Absturz des Primary können die Versionen 9.33 bis 9.35 die letzten 4 MiB des Geräts beim Resync auslassen, sodass sich die Kopien dort unterscheiden. Das ist in 9.36 behoben.")

@@ -106,6 +106,26 @@ Result<Argv> next_kernel_of(const DrbdFacts& drbd) {
   return words_of(lines.back());
 }
 
+void judge_module_version(const DrbdFacts& drbd, Look& look) {
+  const auto version = look.need(drbd.version());
+  if (!version) return;
+  const auto numbers = version_numbers(*version);
+  if (!numbers) return look.unknown("version " + *version);
+  if (drbd_loses_writes(*numbers))
+    look.found("DRBD " + *version, "apt-get install --only-upgrade drbd-dkms");
+}
+
+void judge_utils_version(const DrbdFacts& drbd, Look& look) {
+  const auto version = look.need(drbd.word("utils"));
+  if (!version) return;
+  const auto numbers = version_numbers(*version);
+  if (!numbers) return look.unknown("drbd-utils " + *version);
+  // A member without a disk has no activity log to apply.
+  if (drbd.state && drbd.state->diskless_on_purpose()) return;
+  if (drbd_utils_skip_an_extent(*numbers))
+    look.found("drbd-utils " + *version, "apt-get install --only-upgrade drbd-utils");
+}
+
 }  // namespace
 
 const std::vector<LintRule> kDrbdVersionRules{
@@ -167,20 +187,24 @@ const std::vector<LintRule> kDrbdVersionRules{
     {.id = "drbd.silent-divergence",
      .severity = LintSeverity::error,
      .title = Msg::lint_divergence,
-     .source = "https://github.com/LINBIT/drbd: ChangeLog of 9.2.19 and 9.3.3",
+     .source = "https://github.com/LINBIT/drbd: ChangeLog of 9.3.3 to 9.3.5",
      .judge =
          [](const DrbdFacts& drbd, Look& look) {
-           const auto version = look.need(drbd.version());
+           const bool has_version = look.knows(drbd.version());
            const auto state = look.need(drbd.running());
-           if (!version || !state || !has_diskless_member(*state)) return;
-           const auto numbers = version_numbers(*version);
-           if (!numbers) return look.unknown("version " + *version);
-           const VersionNumbers fixed = *numbers < VersionNumbers{9, 3, 0}
-                                            ? VersionNumbers{9, 2, 19}
-                                            : VersionNumbers{9, 3, 3};
-           if (*numbers >= VersionNumbers{9, 0, 0} && *numbers < fixed)
-             look.found("DRBD " + *version, "apt-get install --only-upgrade drbd-dkms");
+           if (has_version && state && has_diskless_member(*state))
+             judge_module_version(drbd, look);
          }},
+    {.id = "drbd.module-version",
+     .severity = LintSeverity::warning,
+     .title = Msg::lint_module_version,
+     .source = "https://github.com/LINBIT/drbd: ChangeLog of 9.3.4 and 9.3.5",
+     .judge = judge_module_version},
+    {.id = "drbd.utils-version",
+     .severity = LintSeverity::warning,
+     .title = Msg::lint_utils_version,
+     .source = "https://github.com/LINBIT/drbd-utils: ChangeLog of 9.36.0",
+     .judge = judge_utils_version},
 };
 
 }  // namespace ernstfall

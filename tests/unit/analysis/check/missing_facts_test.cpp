@@ -277,7 +277,7 @@ TEST(MissingFactsTest, LosesEveryFactThatThereIs) {
 // As after a greeting that swallowed the begin of an answer.
 TEST(MissingFactsTest, AMissingMandatoryFactIsUnknown) {
   LintWorld world("home");
-  ASSERT_TRUE(world.plant("prod", "drbd", "== version\nversion: 9.3.3", "Welcome to prod!"));
+  ASSERT_TRUE(world.plant("prod", "drbd", "== version\nversion: 9.3.5", "Welcome to prod!"));
   const ClusterFacts facts = world.facts();
   ASSERT_FALSE(facts.drbd.front().version());
   EXPECT_EQ(facts.drbd.front().version().error().what, "the node said nothing of version");

@@ -169,6 +169,12 @@ TEST(LintRules, DoNotAdviseAgainstAStepOfThePlanOrForOneThatIsInPlace) {
   EXPECT_EQ(judged(facts, "ha.watchdog").state, State::found);
 }
 
+TEST(LintRules, OldDrbdUtilsDoNoHarmOnAMemberWithoutADisk) {
+  LintWorld world("home");
+  ASSERT_TRUE(world.plant("load", "drbd", "== utils\n9.36.2", "== utils\n9.34.0"));
+  EXPECT_EQ(outcome_of(lint(world.facts(), {}), "drbd.utils-version").state, State::passed);
+}
+
 TEST(LintRules, AFenceConstraintIsRightWhileTheStandbyIsBehind) {
   LintWorld world("home");
   ASSERT_TRUE(

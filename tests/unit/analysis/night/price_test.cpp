@@ -58,6 +58,18 @@ TEST_F(RunPrice, APowerCutTakesRealFilesOnlyWithConsent) {
   EXPECT_TRUE(price("kill-prod").loses_unflushed_writes);
 }
 
+TEST_F(RunPrice, ACutNamesDrbdVersionsThatLoseWrites) {
+  const auto names_them = testing::Contains(testing::HasSubstr("prod has DRBD 9.3.3"));
+  CrashCost old = cost("r0", "");
+  EXPECT_THAT(price("kill-prod", {old}).side_effects,
+              testing::Not(testing::Contains(testing::HasSubstr("known defects"))));
+  old.defective_versions = "DRBD 9.3.3";
+  for (const char* name : {"kill-prod", "isolate-prod"})
+    EXPECT_THAT(price(name, {old}).side_effects, names_them) << name;
+  for (const char* name : {"kill-service", "rehearsal"})
+    EXPECT_THAT(price(name, {old}).side_effects, testing::Not(names_them)) << name;
+}
+
 // Measured on a lab with these settings: 48 minutes, and 4 min 34 s with checksums.
 TEST_F(RunPrice, APowerCutCostsTheActivityLog) {
   const Price plain = price("kill-prod-attended");
