@@ -1,6 +1,9 @@
 # opencloud: the cases of trial_test.sh with two real versions: 6.2 in ERNSTFALL_OPENCLOUD, and one that needs the preparation
 # of version 7 in ERNSTFALL_NEXT_OPENCLOUD. They build on each other, in this order.
-preparation='cd /srv/cloud/config; opencloud init --diff --insecure true --config-path .; patch opencloud.yaml opencloud.config.patch'
+# The lab was installed without certificate checks, and the patch must keep what an installation has.
+preparation='cd /srv/cloud/config; rm -f opencloud.config.patch
+opencloud init --diff --insecure true --config-path .
+[ ! -e opencloud.config.patch ] || patch opencloud.yaml opencloud.config.patch'
 
 need_two_openclouds() {
   [ -e "${ERNSTFALL_OPENCLOUD:-}" ] && [ -e "${ERNSTFALL_NEXT_OPENCLOUD:-}" ] || { say "skipped: no two versions of OpenCloud"; exit 77; }
