@@ -30,6 +30,16 @@ without_stand_in() { # UNIT: names of credentials that may be missing
 }
 missing=$(without_stand_in "$units/ernstfall-night@.service")
 [ -z "$missing" ] || { echo "without its folder of secrets no night begins: $missing"; exit 1; }
+# Postfix and Exim queue in their caller's view of the files, and Exim delivers by its setuid bit.
+for path in /var/spool/postfix /var/spool/exim4 /var/log/exim4 /var/mail; do
+  grep -qE "^ReadWritePaths=(.* )?-$path( |\$)" "$units/ernstfall-night@.service" ||
+    { echo "no mail leaves while $path is read-only"; exit 1; }
+done
+if grep -E '^(NoNewPrivileges|CapabilityBoundingSet|PrivateUsers|DynamicUser|User)=' \
+  "$units/ernstfall-night@.service"; then
+  echo "that keeps a setuid sendmail from becoming root again"
+  exit 1
+fi
 
 # A planted slip is found, or this test proves nothing.
 cp -r "$units" "$root/broken"
