@@ -1,4 +1,4 @@
-// upgrade_target: reads NAME=VERSION.
+// upgrade_target: reads NAME=VERSION, or the tag of an image.
 #include "harness/execution/facts/upgrade_target.h"
 
 #include <limits>
@@ -6,6 +6,7 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/input/config/yaml_decoder.h"
+#include "harness/input/kubernetes/new_pod.h"
 
 namespace ernstfall {
 namespace {
@@ -45,6 +46,21 @@ Result<UpgradeTarget> parse_upgrade_target(const std::vector<std::string>& pairs
     part = TargetVersion{text, *numbers};
   }
   return target;
+}
+
+std::optional<TargetVersion> version_in_image_name(const std::string& image) {
+  const std::string name = image.substr(0, image.find('@'));
+  const std::size_t colon = name.rfind(':');
+  if (colon == std::string::npos || name.find('/', colon) != std::string::npos) return std::nullopt;
+  const std::string repository = repository_of(name);
+  if (!repository.ends_with("/opencloudeu/opencloud") &&
+      !repository.ends_with("/opencloudeu/opencloud-rolling") &&
+      !repository.ends_with("/library/nextcloud"))
+    return std::nullopt;
+  const std::string tag = name.substr(colon + 1);
+  const auto numbers = numbers_of_target(tag, 1);
+  if (!numbers) return std::nullopt;
+  return TargetVersion{tag, *numbers};
 }
 
 }  // namespace ernstfall

@@ -27,5 +27,8 @@ struct UpgradeTarget : NewVersion {
 
 // From the values of `--to`, such as "k3s=v1.32.5+k3s1".
 Result<UpgradeTarget> parse_upgrade_target(const std::vector<std::string>& pairs);
+// By the tag of an official image of OpenCloud or Nextcloud, also from a mirror. Other images have
+// none, because their tags may count anything.
+std::optional<TargetVersion> version_in_image_name(const std::string& image);
 
 }  // namespace ernstfall

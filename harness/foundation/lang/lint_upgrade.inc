@@ -17,6 +17,14 @@ MESSAGE(lint_upgrade_index_why, "From version 8 on, OpenCloud finds older files 
         "Ab Version 8 findet OpenCloud ältere Dateien erst, wenn sie neu indiziert sind. Der Dienst läuft dabei weiter.")
 MESSAGE(lint_upgrade_reindex, "rebuild the index after the upgrade, in the service's container",
         "den Index nach dem Upgrade neu aufbauen, im Container des Dienstes")
+MESSAGE(lint_upgrade_settings, "the new version needs new settings",
+        "die neue Version braucht neue Einstellungen")
+MESSAGE(lint_upgrade_settings_why, "Make the patch for opencloud.yaml with the new version, and apply it before its first start. Read it first: it drops your own settings. Only a trial shows whether that is enough.",
+        "Den Patch für opencloud.yaml mit der neuen Version erzeugen und vor ihrem ersten Start anwenden. Vorher lesen: Er entfernt eigene Einstellungen. Ob das genügt, zeigt nur ein Probelauf.")
+MESSAGE(lint_upgrade_sharing_account, "OpenCloud 7 does not start without a service account for `sharing`; with OpenSearch, also rebuild the index",
+        "OpenCloud 7 startet nicht ohne ein Dienstkonto für `sharing`; mit OpenSearch auch den Index neu aufbauen")
+MESSAGE(lint_upgrade_more_settings, "OpenCloud 9 adds settings to opencloud.yaml",
+        "OpenCloud 9 ergänzt Einstellungen in opencloud.yaml")
 MESSAGE(lint_upgrade_backup, "no recent backup of the Kubernetes datastore was found",
         "kein aktuelles Backup des Kubernetes-Datastores gefunden")
 MESSAGE(lint_upgrade_backup_why, "Without it the upgrade cannot be rolled back. K3s takes snapshots of etcd, but none of SQLite or an external database. If your backup is elsewhere, ignore this rule.",

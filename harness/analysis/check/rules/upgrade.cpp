@@ -1,6 +1,5 @@
 // upgrade: what stands in the way of the next version.
-#include <limits>
-
+#include "harness/analysis/check/rollout/next_pod.h"
 #include "harness/analysis/check/rule.h"
 #include "harness/analysis/check/rules/traefik.h"
 #include "harness/input/kubernetes/objects.h"
@@ -12,7 +11,9 @@ constexpr VersionNumbers kFirstK3sWithTraefik3{1, 32, 2};
 using MinorVersion = std::pair<int, int>;
 constexpr std::array<MinorVersion, 4> kOpenCloudProductionReleases{
     {{2, 0}, {4, 0}, {7, 2}, {9, 1}}};
+constexpr int kOpenCloudWithSharingAccount = 7;
 constexpr int kOpenCloudWithNewIndex = 8;
+constexpr int kOpenCloudWithMoreSettings = 9;
 constexpr const char* kRebuildIndex =
     "opencloud search index --all-spaces --force-rescan --insecure";
 
@@ -56,6 +57,18 @@ void judge_kubernetes_path(const ClusterFacts& facts, Look& look) {
   }
 }
 
+// By `--to`, or else by the tag of the new image.
+std::optional<TargetVersion> next_service_version(const ClusterFacts& facts) {
+  if (facts.target.service) return facts.target.service;
+  if (!facts.target.image.empty()) return version_in_image_name(facts.target.image);
+  if (facts.target.manifest_json.empty()) return std::nullopt;
+  const Result<NextPod> next = next_pod_of(facts);
+  if (!next) return std::nullopt;
+  for (const Json& container : json_at(next->pod, {"spec", "containers"}))
+    if (auto version = version_in_image_name(text_of(container, "image"))) return version;
+  return std::nullopt;
+}
+
 void judge_opencloud_path(const std::string& version, const VersionNumbers& now,
                           const TargetVersion& to, Look& look) {
   const auto* next =
@@ -66,20 +79,20 @@ void judge_opencloud_path(const std::string& version, const VersionNumbers& now,
                    " are not known; see OpenCloud's upgrade guide");
     return;
   }
-  // A major version alone stands for its production release.
-  const bool names_minor = to.numbers[1] != std::numeric_limits<int>::max();
-  if (MinorVersion{to.numbers[0], names_minor ? to.numbers[1] : 0} > *next)
+  // A rolling release has the migrations of the production release with its major version.
+  if (to.numbers[0] > next->first)
     look.found({Msg::lint_upgrade_skips,
                 {version, to.text, fmt::format("{}.{}", next->first, next->second)}});
 }
 
 void judge_service_path(const ClusterFacts& facts, Look& look) {
-  if (!facts.target.service) return;
+  const auto target = next_service_version(facts);
+  if (!target) return;
   const ServiceFacts service = facts.service.value_or(ServiceFacts());
   const auto now = version_numbers(service.version);
   if (!now || now->front() == 0)
     return look.unknown("the service's status.php does not tell its version");
-  const TargetVersion& to = *facts.target.service;
+  const TargetVersion& to = *target;
   look.judged();
   if (to.numbers < *now) return look.found({Msg::lint_upgrade_older, {service.version, to.text}});
   if (service.product == kOpenCloudProduct)
@@ -88,15 +101,32 @@ void judge_service_path(const ClusterFacts& facts, Look& look) {
     look.found({Msg::lint_upgrade_skips, {service.version, to.text, std::to_string(next)}});
 }
 
-void judge_search_index(const ClusterFacts& facts, Look& look) {
-  if (!facts.target.service || !facts.service || facts.service->product != kOpenCloudProduct)
-    return;
+// Whether this upgrade takes OpenCloud from below that major version to it, or beyond.
+bool opencloud_reaches(int major_version, const ClusterFacts& facts, Look& look) {
+  const auto target = next_service_version(facts);
+  if (!target || !facts.service || facts.service->product != kOpenCloudProduct) return false;
   const auto now = version_numbers(facts.service->version);
-  if (!now) return look.unknown("the service's status.php does not tell its version");
+  if (!now) {
+    look.unknown("the service's status.php does not tell its version");
+    return false;
+  }
   look.judged();
-  if (now->front() < kOpenCloudWithNewIndex &&
-      facts.target.service->numbers.front() >= kOpenCloudWithNewIndex)
+  return now->front() < major_version && target->numbers.front() >= major_version;
+}
+
+void judge_search_index(const ClusterFacts& facts, Look& look) {
+  if (opencloud_reaches(kOpenCloudWithNewIndex, facts, look))
     look.found(Msg::lint_upgrade_reindex, kRebuildIndex);
+}
+
+void judge_service_settings(const ClusterFacts& facts, Look& look) {
+  constexpr const char* kShowPatch = "opencloud init --diff";
+  if (opencloud_reaches(kOpenCloudWithSharingAccount, facts, look))
+    look.found(Msg::lint_upgrade_sharing_account, kShowPatch);
+  // A version that is not known has been noted above.
+  if (facts.service && version_numbers(facts.service->version) &&
+      opencloud_reaches(kOpenCloudWithMoreSettings, facts, look))
+    look.found(Msg::lint_upgrade_more_settings, kShowPatch);
 }
 
 void report_missing_backup(const NodeFacts& host, Look& look) {
@@ -168,6 +198,12 @@ const std::vector<LintRule> kUpgradeRules{
      .title = Msg::lint_upgrade_index,
      .source = "https://github.com/opencloud-eu/docs: Upgrading to OpenCloud 8.x.x",
      .judge = judge_search_index},
+    {.id = "upgrade.service-settings",
+     .severity = LintSeverity::notice,
+     .blocks_upgrade = true,
+     .title = Msg::lint_upgrade_settings,
+     .source = "https://github.com/opencloud-eu/docs: Upgrade 7.x.x and 9.1.x",
+     .judge = judge_service_settings},
     {.id = "upgrade.datastore-backup",
      .severity = LintSeverity::warning,
      .blocks_upgrade = true,

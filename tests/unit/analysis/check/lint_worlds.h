@@ -103,7 +103,7 @@ class LintWorld {
         words_of("kubectl label node mirror serves=cloud");
     service_ = ServiceFacts{config, 200, 207, 60, false, 200};
     service_->product = kOpenCloudProduct;
-    service_->version = "4.0.1";
+    service_->version = "7.2.0";
     service_->provider = LoginProvider{"https://login.example", LoginProvider::State::works};
     service_->stuck_folders = Argv();
   }

@@ -101,8 +101,10 @@ ClusterFacts with_defect(std::string_view rule) {
   if (rule == "upgrade.new-pod")
     world.plant("load", "k8s", R"("spec":{"podCIDR")",
                 R"("spec":{"taints":[{"key":"a","effect":"NoSchedule"}],"podCIDR")");
+  if (rule == "upgrade.service-path") world.service().version = "4.0.1";
   ClusterFacts facts = world.facts();
-  if (rule.ends_with("-path") || rule == "upgrade.search-index")
+  if (rule.ends_with("-path") || rule == "upgrade.search-index" ||
+      rule == "upgrade.service-settings")
     facts.target = parse_upgrade_target({"k3s=1.33", "opencloud=9.1"}).value();
   if (rule == "host.power-control") facts.power_controls["prod"] = fail(Errc::auth, "refused");
   if (rule == "host.reachable") facts.nodes[0].whole = fail(Errc::timeout, "no answer");

@@ -83,7 +83,7 @@ TEST_F(Rollouts, TwoVersionsNeverShareTheVolumeEvenWithoutASurge) {
 TEST_F(Rollouts, AMissingImageIsDownloadedByTheTriedDigestBeforeThePodEnds) {
   const std::string digest = "docker.io/opencloudeu/opencloud@sha256:" + std::string(64, 'a');
   const LintReport report = tried("opencloudeu/opencloud:8", digest);
-  EXPECT_THAT(report.found_rules(), ElementsAre("upgrade.image"));
+  EXPECT_THAT(report.found_rules(), ElementsAre("upgrade.search-index", "upgrade.image"));
   const std::string commands = join(commands_of(report.rollout.stages), "\n");
   const std::size_t change = commands.find("set image deployment/cloud cloud=" + digest);
   ASSERT_NE(change, std::string::npos) << commands;

@@ -71,7 +71,7 @@ TEST(LintRules, EachHasItsPlantedDefect) {
       "upgrade.service-path",   "path.one-node",           "path.failback",
       "ha.flush-proxy",         "upgrade.search-index",    "host.power-control",
       "service.login-provider", "service.stuck-uploads",   "upgrade.image",
-      "upgrade.new-pod"};
+      "upgrade.new-pod",        "upgrade.service-settings"};
   for (const Planted& one : kPlanted) planted.insert(one.rule);
   for (const LintRule* rule : lint_rules())
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";
@@ -93,7 +93,8 @@ TEST(LintRules, SayNothingGoodOfANodeThatIsAway) {
   const LintReport report = lint(world.facts(), {});
   for (const LintOutcome& outcome : report.outcomes) {
     if (outcome.rule->id.starts_with("service.") ||
-        contains(Argv{"upgrade.service-path", "upgrade.search-index", "host.power-control"},
+        contains(Argv{"upgrade.service-path", "upgrade.search-index", "upgrade.service-settings",
+                      "host.power-control"},
                  outcome.rule->id))
       continue;  // who is asked from here
     if (outcome.rule->id == "host.reachable")

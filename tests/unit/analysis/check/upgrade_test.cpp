@@ -65,7 +65,10 @@ TEST(UpgradeRules, OpenCloudMaySkipRollingReleasesButNextcloudNoMajorVersion) {
   EXPECT_EQ(path("OpenCloud", "7.2.3", "7"), "passed");
   EXPECT_THAT(path("OpenCloud", "4.0.1", "9.1"), EndsWith("to 7.2 first"));
   EXPECT_THAT(path("OpenCloud", "7.0.0", "9.1"), EndsWith("to 7.2 first"));
-  EXPECT_THAT(path("OpenCloud", "6.2.0", "7.4"), EndsWith("to 7.2 first"));
+  EXPECT_THAT(path("OpenCloud", "6.2.0", "8.0"), EndsWith("to 7.2 first"));
+  EXPECT_EQ(path("OpenCloud", "6.2.0", "7.5"), "passed");
+  EXPECT_EQ(path("OpenCloud", "8.1.0", "9.3"), "passed");
+  EXPECT_EQ(path("OpenCloud", "9.0.0", "9.2"), "passed");
   EXPECT_EQ(path("OpenCloud", "4.0.1", "7"), "passed");
   EXPECT_EQ(path("OpenCloud", "7.4.0", "8.0"), "passed");
   EXPECT_THAT(path("OpenCloud", "7.2.0", "7.1"), HasSubstr("older"));
@@ -73,6 +76,55 @@ TEST(UpgradeRules, OpenCloudMaySkipRollingReleasesButNextcloudNoMajorVersion) {
   EXPECT_EQ(path("OpenCloud", "", "7"), "unknown");
   EXPECT_EQ(path("Nextcloud", "30.0.4", "31-apache"), "passed");
   EXPECT_THAT(path("Nextcloud", "30.0.4", "32"), EndsWith("to 31 first"));
+}
+
+TEST(UpgradeRules, OpenCloud7And9NeedNewSettings) {
+  const auto settings = [](const char* from, const std::string& to) {
+    LintWorld home("home");
+    home.service().version = from;
+    return judged(home, "service-settings", {"opencloud=" + to});
+  };
+  for (const char* from : {"4.0.11", "6.2.0"})
+    EXPECT_THAT(settings(from, "7.2.7"), HasSubstr("service account")) << from;
+  EXPECT_THAT(settings("7.2.7", "9.1"), StartsWith("OpenCloud 9"));
+  EXPECT_EQ(settings("7.2.0", "8.1"), "passed");
+  EXPECT_EQ(settings("9.0.0", "9.3"), "passed");
+  EXPECT_EQ(settings("", "9.1"), "unknown");
+}
+
+TEST(UpgradeRules, OnlyTheTagOfAnOfficialImageIsAVersion) {
+  const auto tag = [](const char* image) {
+    const auto version = version_in_image_name(image);
+    return version ? version->text : std::string();
+  };
+  EXPECT_EQ(tag("opencloudeu/opencloud:9.1.2"), "9.1.2");
+  EXPECT_EQ(tag("mirror.example:5000/opencloudeu/opencloud-rolling:9.3@sha256:aa"), "9.3");
+  EXPECT_EQ(tag("nextcloud:31-apache"), "31-apache");
+  for (const char* image :
+       {"", "lab/cloud:2", "mine/opencloud:2", "opencloudeu/opencloud:latest",
+        "opencloudeu/opencloud@sha256:12", "mirror.example:5000/opencloudeu/opencloud"})
+    EXPECT_EQ(tag(image), "") << image;
+}
+
+TEST(UpgradeRules, TheNewImageNamesTheVersionUnlessTheOwnerDoes) {
+  LintWorld home("home");
+  home.service().version = "4.0.11";
+  ClusterFacts facts = home.facts();
+  const auto found = [&facts] {
+    return lint(facts, {.rules = {"upgrade.service-path", "upgrade.search-index"}}).found_rules();
+  };
+  const Argv both{"upgrade.service-path", "upgrade.search-index"};
+  facts.target.image = "opencloudeu/opencloud:9.1.2";
+  EXPECT_EQ(found(), Argv()) << "--to says 7.2";
+  facts.target.service.reset();
+  EXPECT_EQ(found(), both);
+  facts.target.image.clear();
+  EXPECT_EQ(found(), Argv());
+  facts.target.manifest_json = R"([{"kind": "Deployment", "metadata": {"name": "cloud"}, "spec": {
+      "selector": {"matchLabels": {"app": "cloud"}},
+      "template": {"metadata": {"labels": {"app": "cloud"}}, "spec": {
+        "containers": [{"name": "cloud", "image": "opencloudeu/opencloud:9.1.2"}]}}}}])";
+  EXPECT_EQ(found(), both);
 }
 
 TEST(UpgradeRules, ABackupAndTraefikMatterOnlyForTheVersionsThatNeedThem) {
