@@ -143,9 +143,11 @@ const std::vector<LintRule> kServiceRules{
      .source = "docs/how-to/troubleshooting.md",
      .judge =
          [](const ServiceFacts& service, Look& look) {
+           // Before 8.1, even a list takes the server's events unless that variable is set.
            for (const std::string& folder : look.each(service.stuck_folders))
              look.found(folder + ": HTTP 425",
-                        "opencloud storage-users uploads sessions --processing");
+                        "OC_ASYNC_UPLOADS=false opencloud storage-users uploads sessions "
+                        "--processing");
          }},
     {.id = "service.maintenance",
      .severity = LintSeverity::warning,

@@ -86,6 +86,10 @@ TEST(Blocks, AStuckUploadOfOpenCloudMayNeedMoreThanTheUsualMountOptions) {
     return report.next_steps;
   };
   EXPECT_THAT(advice(kOpenCloudProduct), testing::Contains(HasSubstr("mount_options=sync")));
+  // Without that filter, the command also takes the uploads that clients are still sending.
+  EXPECT_THAT(advice(kOpenCloudProduct),
+              testing::Contains(HasSubstr("OC_ASYNC_UPLOADS=false opencloud storage-users uploads "
+                                          "sessions --processing --resume")));
   EXPECT_THAT(advice("Apache"), Not(testing::Contains(HasSubstr("mount_options=sync"))));
 }
 
