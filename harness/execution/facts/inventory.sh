@@ -28,11 +28,15 @@ files_of_units() { # UNIT...
 
 setting_hashes() { # UNIT...
   local path paths=''
+  # The installer of K3s puts its flags into the unit, and its variables into a file beside that.
   for path in /etc/drbd.conf /etc/drbd.d /etc/drbd-reactor.toml /etc/drbd-reactor.d \
     /etc/corosync/corosync.conf /etc/keepalived /etc/rancher/*/config.yaml* \
     /etc/rancher/*/registries.yaml /etc/docker/daemon.json /etc/fstab /etc/default/grub \
     /etc/modprobe.d /etc/sysctl.conf /etc/sysctl.d /etc/nftables.conf /etc/apache2 /etc/nginx \
-    /etc/caddy /etc/haproxy /etc/opencloud $(files_of_units "$@"); do
+    /etc/caddy /etc/haproxy /etc/opencloud \
+    /etc/systemd/system/k3s*.service* /etc/default/k3s* /etc/sysconfig/k3s* \
+    /etc/systemd/system/rke2*.service* /etc/default/rke2* /etc/sysconfig/rke2* \
+    "${kubernetes_data:-/var/lib/rancher/k3s}/server/manifests" $(files_of_units "$@"); do
     [ ! -e "$path" ] || paths="$paths $path"
   done
   [ -n "$paths" ] || return 0

@@ -9,6 +9,7 @@
 #include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/process/process.h"
+#include "tests/mocks/fake_root.h"
 
 namespace ernstfall::inventory_test {
 namespace {
@@ -73,6 +74,22 @@ TEST(Inventory, ThisMachineTellsItsPackagesTheSameWayTwice) {
   EXPECT_EQ(parse_inventory(inventory_text(inventory)), inventory);
   for (const char* section : {"packages", "machine-id", "setting-hashes"})
     EXPECT_FALSE(state_to_json(state)["prod"].contains(section)) << "it would count as residue";
+}
+
+TEST(Inventory, HashesTheFlagsVariablesAndManifestsOfK3s) {
+  testing_support::FakeRoot root;
+  const auto hashes = [&root](const std::string& before) {
+    return root.said("harness/execution/facts/inventory.sh", before + "setting_hashes");
+  };
+  for (const char* path :
+       {"/etc/systemd/system/k3s.service", "/etc/systemd/system/k3s-agent.service.env",
+        "/etc/systemd/system/k3s.service.d/flags.conf", "/etc/default/k3s",
+        "/var/lib/rancher/k3s/server/manifests/traefik-config.yaml"}) {
+    root.write(path, "a");
+    EXPECT_THAT(hashes(""), HasSubstr(sha256_hex("a") + "  " + path + "\n"));
+  }
+  root.write("/srv/k3s/server/manifests/own.yaml", "a");
+  EXPECT_THAT(hashes("kubernetes_data=/srv/k3s; "), HasSubstr("/own.yaml\n"));
 }
 
 TEST(Inventory, AHashOfASettingConfirmsNoGuess) {
