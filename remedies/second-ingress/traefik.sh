@@ -64,7 +64,14 @@ node_affinity() {
     "{\"key\": \"kubernetes.io/hostname\", \"operator\": \"In\", \"values\": [$(of_entries 2 | sed 's/.*/"&"/' | paste -s -d ,)]}"
 }
 
-# Charts before version 40 read service.type, and later ones service.spec.type.
+# Charts before version 40 read service.type. Later ones read service.spec.type, and from 42.3.1
+# on they reject the old key.
+service_values() {
+  chart=$(field_of "$workload" '{.metadata.labels.helm\.sh/chart}' |
+    sed -n 's/^traefik-\([0-9][0-9]*\)[.].*/\1/p')
+  [ "${chart:-0}" -ge 40 ] || echo '  type: ClusterIP # remove this line for chart 40 or later'
+  echo '  spec: {type: ClusterIP}'
+}
 chart_values() {
   cat <<END
 deployment:
@@ -74,8 +81,7 @@ affinity:
 updateStrategy:
   rollingUpdate: {maxUnavailable: 1, maxSurge: 0}
 service:
-  type: ClusterIP
-  spec: {type: ClusterIP}
+$(service_values)
 ports:
 $(list_ports | awk '$1 !~ /-http3$/ {print "  " $1 ": {hostPort: " $2 "}"}')
 $(address_values)

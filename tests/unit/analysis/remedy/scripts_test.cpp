@@ -168,6 +168,17 @@ esac)");
   return node.run(command);
 }
 
+TEST(RemedyScripts, OnlyOldChartsOfTraefikGetTheKeyThatNewOnesReject) {
+  const auto values = [](const std::string& chart) {
+    return on_stock_k3s("traefik.sh", "*sh/chart*) echo " + chart + " ;;",
+                        "find_entries; find_traefik; chart_values");
+  };
+  for (const char* chart : {"traefik-39.0.7", "traefik-27.0.201_up27.0.2", ""})
+    EXPECT_THAT(values(chart), HasSubstr("service:\n  type: ClusterIP")) << chart;
+  for (const char* chart : {"traefik-40.0.0", "traefik-42.4.101_up42.4.1"})
+    EXPECT_THAT(values(chart), HasSubstr("service:\n  spec: {type: ClusterIP}\nports:")) << chart;
+}
+
 TEST(RemedyScripts, TheSecondTraefikIsRefusedWhereItWouldNotWork) {
   const auto refusal = [](const std::string& cases) {
     return on_stock_k3s("traefik.sh", cases, "can_apply");
