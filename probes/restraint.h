@@ -17,7 +17,7 @@
 
 namespace ernstfall {
 
-// Such as OpenCloud's, which hashes the password in 64 MiB of memory for each.
+// Such as OpenCloud's whenever it hashes the password, in 64 MiB of memory.
 inline constexpr Nanos kCostlyRequest = std::chrono::milliseconds(120);
 
 // How many requests of one probe or load can be in flight, at one per slot. Allows a few more than

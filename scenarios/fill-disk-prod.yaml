@@ -3,7 +3,7 @@ title: the data volume on {primary} is full
 cause: >-
   the file system with the users' files is filled to the last byte for 30 s
 effect: >-
-  uploads fail with 507 or 500 until there is room again, and OpenCloud 6.2 also needs a restart; nothing acknowledged is lost
+  uploads fail with 507 or 500 until there is room again, and OpenCloud also needs a restart; nothing acknowledged is lost
 tags: [nightly, disk]
 
 baseline: 10s

@@ -15,7 +15,7 @@ resync_max: 24h
 faults:
   - {fault: drbd.rehearse, on: "{each-standby}", hold: 15min}
 
-# Few requests: each costs OpenCloud a password hash, and each upload leaves it a lock file.
+# Few requests: each can cost OpenCloud a password hash, and each upload leaves it a lock file.
 probes:
   - {probe: webdav.write, rate_max: 1Hz, timeout: 8s}
   - {probe: http.get, timeout: 8s, with: {path: "{health}"}}

@@ -6,8 +6,8 @@ change:
   en: have the volume flushed before the service's answer reaches the user; OpenCloud also needs OC_ASYNC_UPLOADS=false
   de: das Volume schreiben lassen, bevor die Antwort des Dienstes den Benutzer erreicht, und für OpenCloud OC_ASYNC_UPLOADS=false setzen
 cost:
-  en: Each upload waits for the standby, and OpenCloud sends no notifications of uploads.
-  de: Jeder Upload wartet auf den Standby, und OpenCloud verschickt keine Benachrichtigungen über Uploads.
+  en: Each upload waits for the standby, and OpenCloud before 9.2 sends no notifications of uploads.
+  de: Jeder Upload wartet auf den Standby, und OpenCloud vor 9.2 verschickt keine Benachrichtigungen über Uploads.
 before:
   en: If Helm or a manifest manages the Deployment, set OC_ASYNC_UPLOADS=false there too.
   de: Verwaltet Helm oder ein Manifest das Deployment, setzen Sie OC_ASYNC_UPLOADS=false auch dort.
@@ -54,5 +54,5 @@ parts:
   - on: [manager]
     script: service.sh
     cost:
-      en: OpenCloud's activity list omits uploads. Its virus scan and content policies could block no file, so the change refuses where they are on.
-      de: In OpenClouds Aktivitäten fehlen Uploads. Virenscan und Inhaltsrichtlinien könnten keine Datei sperren, daher lehnt die Änderung ab, wo sie aktiv sind.
+      en: Before 9.2, OpenCloud's activity list omits uploads. Its virus scan and content policies could block no file, so the change refuses where they are on.
+      de: Vor 9.2 fehlen Uploads in OpenClouds Aktivitäten. Virenscan und Inhaltsrichtlinien könnten keine Datei sperren, daher lehnt die Änderung ab, wo sie aktiv sind.

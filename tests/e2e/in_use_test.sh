@@ -99,7 +99,7 @@ test_neighbours() {
   check "with notes" result '[.notes[].is] | join(" ") | test("dump.service") and test("/mnt/usb") and test("certificate.service")'
 }
 
-# Like OpenCloud 6.2: once the disk was full, uploads fail until a restart, and the health page does not tell.
+# Like OpenCloud: once the disk was full, uploads fail until a restart, and the health page does not tell.
 fill_disk_for_good() {
   on_node prod 'printf "%s\n" "<If \"%{REQUEST_METHOD} == '\'PUT\'' && -f '\'/run/stuck\''\">" "Redirect 500" "</If>" >/etc/apache2/conf-enabled/stuck.conf
     printf "[Service]\nExecStartPre=rm -f /run/stuck\n" >/etc/systemd/system/apache2.service.d/stuck.conf

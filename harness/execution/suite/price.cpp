@@ -151,8 +151,8 @@ class Pricing {
       also("the writes of real users and other programs fail, too");
     if (price_.earlier.product == kOpenCloudProduct && fills_service_volume(step, cluster_))
       also(cluster_.allows_repair()
-               ? "OpenCloud 6.2 keeps refusing uploads afterwards, so expect the run to repair it"
-               : "OpenCloud 6.2 keeps refusing uploads afterwards, and the cluster file has no "
+               ? "OpenCloud keeps refusing uploads afterwards, so expect the run to repair it"
+               : "OpenCloud keeps refusing uploads afterwards, and the cluster file has no "
                  "`runbook.repair`: expect to restart it yourself");
     if (type.traits.has(FaultTrait::pods_deleted) && !type.traits.has(FaultTrait::process_dies))
       also("other pods there are evicted, too, and lose their emptyDir volumes");

@@ -102,7 +102,7 @@ TEST(Survival, TheOnlyEntryPointIsNoMeansButANodeThatUsersDoNotNeedIs) {
     });
 }
 
-// Like OpenCloud 6.2, the service refuses uploads after a full disk until it is started again.
+// Like OpenCloud, the service refuses uploads after a full disk until it is started again.
 RunReport fill_disk_of_fragile_service(Simulation& simulation) {
   Model& model = simulation.model;
   model.in_front = [&model, broken = std::optional<SteadyTime>()](
@@ -126,8 +126,7 @@ TEST(Repair, BeginsOnceTheVerdictIsCertainAndIsAnnouncedBeforeTheRun) {
     EXPECT_EQ(report.verdict, RunVerdict::violated);
     EXPECT_THAT(repaired_after_undo_s(report), AllOf(Ge(30), Le(40)));
     EXPECT_EQ(report.rto.affected, Affected::uploads);
-    EXPECT_THAT(join(simulation.model.trace, "\n"),
-                HasSubstr("OpenCloud 6.2 keeps refusing uploads"));
+    EXPECT_THAT(join(simulation.model.trace, "\n"), HasSubstr("OpenCloud keeps refusing uploads"));
   });
 }
 
