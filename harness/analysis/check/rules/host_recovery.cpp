@@ -12,6 +12,13 @@ constexpr double kClockSeconds = 1;
 constexpr std::string_view kFeedWatchdog =
     "mkdir -p /etc/systemd/system.conf.d && printf '[Manager]\\nRuntimeWatchdogSec=60s\\n' > "
     "/etc/systemd/system.conf.d/watchdog.conf && systemctl daemon-reexec";
+// Kernel packages may blacklist watchdogs, which modules-load.d obeys and modprobe does not.
+// The file there is still needed, because systemd skips that unit if all such folders are empty.
+constexpr std::string_view kLoadSoftdog =
+    "modprobe softdog && echo softdog > /etc/modules-load.d/softdog.conf && "
+    "mkdir -p /etc/systemd/system/systemd-modules-load.service.d && "
+    "printf '[Service]\\nExecStartPre=-/sbin/modprobe softdog\\n' > "
+    "/etc/systemd/system/systemd-modules-load.service.d/softdog.conf";
 
 // A container, or a kernel that is a process, has no clock and no panic of its own.
 bool shares_its_kernel(const NodeFacts& host, Look& look) {
@@ -39,10 +46,7 @@ void judge_hangs(const NodeFacts& host, Look& look) {
   if (is_taken) return;
   if (contains(*states, "unread")) return look.unknown("the kernel does not show its watchdogs");
   if (!states->empty()) return look.found("/dev/watchdog", std::string(kFeedWatchdog));
-  look.found(
-      Msg::lint_watchdog_none,
-      fmt::format("modprobe softdog && echo softdog > /etc/modules-load.d/softdog.conf && {}",
-                  kFeedWatchdog));
+  look.found(Msg::lint_watchdog_none, fmt::format("{} && {}", kLoadSoftdog, kFeedWatchdog));
 }
 
 void judge_power_controls(const ClusterFacts& facts, Look& look) {

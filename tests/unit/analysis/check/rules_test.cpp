@@ -170,6 +170,14 @@ TEST(LintRules, DoNotAdviseAgainstAStepOfThePlanOrForOneThatIsInPlace) {
   EXPECT_EQ(judged(facts, "ha.watchdog").state, State::found);
 }
 
+TEST(LintRules, SoftdogIsLoadedAtBootAlsoWhereWatchdogsAreBlacklisted) {
+  LintWorld world("home");
+  ASSERT_TRUE(world.plant("mirror", "host", "== watchdogs\nactive", "== watchdogs"));
+  const LintReport report = lint(world.facts(), {});
+  EXPECT_THAT(outcome_of(report, "host.watchdog").found.at(0).command,
+              testing::HasSubstr("ExecStartPre=-/sbin/modprobe softdog"));
+}
+
 TEST(LintRules, OldDrbdUtilsDoNoHarmOnAMemberWithoutADisk) {
   LintWorld world("home");
   ASSERT_TRUE(world.plant("load", "drbd", "== utils\n9.36.2", "== utils\n9.34.0"));
