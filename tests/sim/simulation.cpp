@@ -2,6 +2,7 @@
 #include "tests/sim/simulation.h"
 
 #include <gtest/gtest.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -18,7 +19,8 @@
 namespace ernstfall::sim {
 namespace {
 
-constexpr unsigned kRealSecondsMax = 1200;
+// Not by the clock, since a test in the background stands still while others use the processors.
+constexpr rlim_t kProcessorSecondsMax = 1200;
 constexpr Nanos kHarnessMax = 72h;
 
 constexpr std::string_view kCluster = R"(cluster: home
@@ -72,7 +74,8 @@ bool in_simulated_time(std::uint64_t seed, const std::function<void()>& test) {
   const pid_t child = ::fork();
   if (child == 0) {
     failures_before = failures();
-    ::alarm(kRealSecondsMax);
+    const rlimit limit{kProcessorSecondsMax, kProcessorSecondsMax};
+    EXPECT_EQ(::setrlimit(RLIMIT_CPU, &limit), 0);
     Scheduler time(seed);
     [&test]() noexcept { test(); }();  // no exception may lead the child into the next test
     (void)std::fflush(nullptr);
