@@ -83,7 +83,11 @@ ends_with_a_result() { # RUNS LOG COMMAND...
   shift 2
   rm -f "$runs/latest"
   "$@" >"$log" 2>&1 || status=$?
-  [ $status -le 1 ] || { say "exit $status"; tail -n 20 "$log" >&3; return 1; }
+  [ $status -gt 1 ] || return 0
+  # The reason stands above the report's end, and so goes into the one line that CI is sure to show.
+  say "FAILED: exit $status: $(jq -r '.aborted // .why' "$runs/latest/result.json" 2>&1)"
+  tail -n 60 "$log" >&3
+  return 1
 }
 not_seen() { on_node "$@"; [ $? -eq 1 ]; }
 

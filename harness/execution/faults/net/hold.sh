@@ -28,8 +28,8 @@ nft_chain() { # HOOK SIDE-OF-SSH
   esac
   say "tcp $2 $port accept"
   for side in sport dport; do
-    say "tcp $side $(in_braces $(spared_ports)) accept"
-    say "udp $side $(in_braces "$answers_by_udp") drop"
+    say "tcp $side $spared_set accept"
+    say "udp $side $udp_set drop"
   done
   say 'meta l4proto tcp drop; }'
 }
@@ -39,13 +39,16 @@ stays_inside() { # iif|oif
 }
 # Requests that are forwarded to a pod still reach it, unless they are dropped on the way through.
 nft_rules() {
+  # Each is worked out once, because on a busy node every process counts against the time limit.
   inner=$(inner_links)
+  spared_set=$(in_braces $(spared_ports))
+  udp_set=$(in_braces "$answers_by_udp")
   say "table inet $table {"
   nft_chain input dport
   nft_chain postrouting sport
   say 'chain at_forward { type filter hook forward priority -305; policy accept;'
   stays_inside iif
-  for side in sport dport; do say "tcp $side $(in_braces $(spared_ports)) accept"; done
+  for side in sport dport; do say "tcp $side $spared_set accept"; done
   say 'meta l4proto tcp drop; }'
   say '}'
 }
@@ -72,7 +75,11 @@ tc_rules() {
     family=ipv6 hook=egress; tc_filters $((pref + 1)) src_port
   done
 }
-has_nft() { command -v nft >/dev/null && nft_rules | nft -c -f - 2>/dev/null; }
+has_nft() { # Sets $rules.
+  command -v nft >/dev/null || return
+  rules=$(nft_rules)
+  say "$rules" | nft -c -f - 2>/dev/null
+}
 
 # Prints a file for each disk that the node reaches by TCP.
 network_disk() {
@@ -94,7 +101,7 @@ ready() {
 
 apply() {
   if has_nft; then
-    nft_rules >"$keep/rules"
+    say "$rules" >"$keep/rules"
     begin
     nft -f "$keep/rules" || no "nft does not take the rules"
     return
