@@ -12,6 +12,7 @@ MESSAGE(try_bad_path, "Kubernetes refuses the path {0} in a volume", "Kubernetes
 MESSAGE(try_not_text, "Kubernetes refuses the value of {0} without quotes", "Kubernetes lehnt den Wert von {0} ohne Anführungszeichen ab")
 MESSAGE(try_is_root, "runAsNonRoot is set, but the user is root or has no number", "runAsNonRoot ist gesetzt, aber der Benutzer ist root oder hat keine Nummer")
 MESSAGE(try_foreign_volume, "no copy can be made of the volume {0}", "vom Volume {0} lässt sich keine Kopie anlegen")
+MESSAGE(try_helm_secrets, "the file changes the Secret {0}, which a chart may keep by `lookup` in a real upgrade, so render it with `helm template --dry-run=server`", "die Datei ändert das Secret {0}, das ein Chart bei einem echten Upgrade per `lookup` behalten kann; erzeugen Sie sie daher mit `helm template --dry-run=server`")
 MESSAGE(try_probe_fails, "the {0} of {1} never passes: {2}", "die {0} von {1} gelingt nie: {2}")
 MESSAGE(try_probe_stays_failed, "the {0} of {1} passes at first, but then keeps failing: {2}", "die {0} von {1} gelingt anfangs, scheitert dann aber dauerhaft: {2}")
 MESSAGE(try_probe_kills, "the {0} of {1} fails for {2}, and the kubelet can kill the container after {3}", "die {0} von {1} scheitert {2} lang, und das Kubelet kann den Container nach {3} beenden")

@@ -60,7 +60,12 @@ class PodVersions final : public Versions {
     return check_references();
   }
 
-  Argv not_tried() const override { return untried_fields(new_.object, old_.object); }
+  Argv not_tried() const override {
+    Argv fields = untried_fields(new_.object, old_.object);
+    for (const std::string& name : volumes_left_empty(new_.object))
+      fields.push_back("volumes." + name);
+    return fields;
+  }
 
   Result<Text> fetch() override {
     ERNSTFALL_CHECK(read_forms());
@@ -98,6 +103,22 @@ class PodVersions final : public Versions {
   }
 
   Result<Nanos> start() override {
+    Result<Nanos> took = start_containers();
+    if (took || took.error().code != Errc::corrupt || chosen_ != &new_) return took;
+    const Text doubt = why_a_failure_proves_nothing();
+    if (doubt.empty()) return took;
+    return fail_with(Errc::unsupported, clauses(message_of(took.error()), doubt));
+  }
+
+  Result<Text> judge_supervision(const Argv& said) override {
+    if (!said.empty()) started_.said = said;
+    for (const auto& [number, spec] : lasting_)
+      ERNSTFALL_CHECK(judge_probes(spec, number, started_));
+    return start_allowance(chosen_->container());
+  }
+
+ private:
+  Result<Nanos> start_containers() {
     Nanos before{};
     for (const json& spec : json_at(pod_.object, {"spec", "initContainers"})) {
       const bool is_sidecar = json_at(spec, {"restartPolicy"}) == "Always";
@@ -117,14 +138,18 @@ class PodVersions final : public Versions {
     return before + until_ready(chosen_->container(), started_.serving);
   }
 
-  Result<Text> judge_supervision(const Argv& said) override {
-    if (!said.empty()) started_.said = said;
-    for (const auto& [number, spec] : lasting_)
-      ERNSTFALL_CHECK(judge_probes(spec, number, started_));
-    return start_allowance(chosen_->container());
+  // Empty if the new version has got on the copy what a real rollout would give it.
+  Text why_a_failure_proves_nothing() const {
+    for (const std::string& name : volumes_left_empty(new_.object))
+      if (!contains(volumes_left_empty(old_.object), name))
+        return {Msg::try_foreign_volume, {name}};
+    const bool is_from_helm = std::ranges::any_of(manifest_, [](const json& object) {
+      return json_at(object, {"metadata", "labels", "app.kubernetes.io/managed-by"}) == "Helm";
+    });
+    if (!is_from_helm || changed_secrets_.empty()) return {};
+    return {Msg::try_helm_secrets, {join(changed_secrets_, ", ")}};
   }
 
- private:
   struct Form {
     json object;
     std::size_t target = 0;
@@ -182,17 +207,19 @@ class PodVersions final : public Versions {
     return items.front();
   }
 
-  Result<json> find(const std::string& kind, const std::string& name) const {
+  Result<json> find(const std::string& kind, const std::string& name) {
     ERNSTFALL_TRY(json found, get({"--", kind, name}));
+    const Settings in_cluster = data_of(found);
     // A claim that exists keeps its volume, which a manifest does not name.
     if (chosen_ == &new_ && (found.is_null() || !kind.starts_with("PersistentVolume")))
       for (const json& object : manifest_)
         if (json_at(object, {"kind"}) == kind && json_at(object, {"metadata", "name"}) == name)
           found = object;
-    if (kind == "Secret")
-      for (const auto& [key, value] : data_of(found))
-        for (const std::string& line : split(value, '\n'))
-          site_.keep_secret(std::string(trim(line)));
+    if (kind != "Secret") return found;
+    for (const auto& [key, value] : data_of(found)) {
+      if (in_cluster.contains(key) && in_cluster.at(key) != value) add_once(changed_secrets_, name);
+      for (const std::string& line : split(value, '\n')) site_.keep_secret(std::string(trim(line)));
+    }
     return found;
   }
 
@@ -249,6 +276,7 @@ class PodVersions final : public Versions {
   const Form* chosen_ = &old_;
   Pod pod_;
   Settings volumes_;
+  Argv changed_secrets_;  // that the new pod reads, and to which the manifest gives other values
   std::map<std::size_t, json> lasting_;  // the chosen version's containers, by number
   ProbedStart started_;
   int round_ = 0;

@@ -13,6 +13,13 @@ namespace {
 
 using nlohmann::json;
 
+constexpr std::array kSettingKinds{"configMap", "secret", "projected", "downwardAPI"};
+constexpr std::array kStorageKinds{"hostPath", "persistentVolumeClaim", "emptyDir", "ephemeral"};
+
+bool has_any_key(const json& volume, std::span<const char* const> keys) {
+  return std::ranges::any_of(keys, [&volume](const char* key) { return volume.contains(key); });
+}
+
 // Each function returns the volume's name on the standby.
 struct VolumeMaker {
   const Site& site;
@@ -63,12 +70,7 @@ struct VolumeMaker {
     if (volume.contains("hostPath")) return host_path(volume);
     if (volume.contains("persistentVolumeClaim"))
       return claim(json_text_at(volume, {"persistentVolumeClaim", "claimName"}));
-    if (volume.size() == 1 || volume.contains("emptyDir") || volume.contains("ephemeral"))
-      return fill("empty" + suffix, {});
-    if (std::ranges::none_of(Argv{"configMap", "secret", "projected", "downwardAPI"},
-                             [&volume](const std::string& kind) { return volume.contains(kind); }))
-      return fail_with(Errc::unsupported,
-                       {Msg::try_foreign_volume, {json_text_at(volume, {"name"})}});
+    if (!has_any_key(volume, kSettingKinds)) return fill("empty" + suffix, {});
     ERNSTFALL_TRY(const Argv files, files_of(pod, volume));
     return fill(kReadOnlyVolume + suffix, files);
   }
@@ -78,6 +80,16 @@ struct VolumeMaker {
 
 std::optional<std::int64_t> fs_group_of(const json& pod) {
   return json_integer_at(pod, {"spec", "securityContext", "fsGroup"});
+}
+
+Argv volumes_left_empty(const json& pod) {
+  Argv names;
+  // A volume with nothing but a name is an empty folder anyway.
+  for (const json& volume : json_at(pod, {"spec", "volumes"}))
+    if (is_mounted_in(json_at(pod, {"spec"}), volume) && volume.size() > 1 &&
+        !has_any_key(volume, kSettingKinds) && !has_any_key(volume, kStorageKinds))
+      names.push_back(json_text_at(volume, {"name"}));
+  return names;
 }
 
 Result<Settings> make_volumes(const Site& site, const Pod& pod, int round,

@@ -11,6 +11,8 @@ namespace ernstfall::trial {
 // of the pod that had the volumes last.
 Result<Settings> make_volumes(const Site& site, const Pod& pod, int round,
                               std::optional<std::int64_t> former_group);
+// Those of a kind that make_volumes() cannot provide, such as an image or a share.
+Argv volumes_left_empty(const nlohmann::json& pod);
 std::optional<std::int64_t> fs_group_of(const nlohmann::json& pod);
 
 }  // namespace ernstfall::trial
