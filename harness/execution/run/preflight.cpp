@@ -20,6 +20,7 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/units.h"
+#include "harness/foundation/drbd/version.h"
 
 namespace ernstfall {
 namespace {
@@ -318,11 +319,14 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
 
 std::vector<CrashCost> crash_costs(const ClusterFacts& state) {
   std::vector<CrashCost> costs;
-  for (const DrbdFacts* one : state.resources())
-    if (one->is_primary())
-      costs.push_back(
-          {one->node, one->resource,
-           crash_resync(one->resource, *one->state, all_drbd_options(*state.find(one->node)))});
+  for (const DrbdFacts* one : state.resources()) {
+    if (!one->is_primary()) continue;
+    const NodeFacts& node = *state.find(one->node);
+    costs.push_back({one->node, one->resource,
+                     crash_resync(one->resource, *one->state, all_drbd_options(node)),
+                     defective_drbd_versions(node.word("drbd-version").value_or(""),
+                                             node.word("drbd-utils").value_or(""))});
+  }
   std::ranges::sort(costs, {},
                     [](const CrashCost& cost) { return std::tie(cost.node, cost.resource); });
   return costs;

@@ -60,6 +60,8 @@ void judge_kubernetes_path(const ClusterFacts& facts, Look& look) {
 // By `--to`, or else by the tag of the new image.
 std::optional<TargetVersion> next_service_version(const ClusterFacts& facts) {
   if (facts.target.service) return facts.target.service;
+  // Nobody has asked for the path, so a version that is not told must not forbid the trial.
+  if (!facts.service || facts.service->version.empty()) return std::nullopt;
   if (!facts.target.image.empty()) return version_in_image_name(facts.target.image);
   if (facts.target.manifest_json.empty()) return std::nullopt;
   const Result<NextPod> next = next_pod_of(facts);
