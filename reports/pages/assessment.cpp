@@ -251,7 +251,8 @@ class AssessmentPage {
     const auto& statements = a_.rules[static_cast<std::size_t>(gap.rule)].statements;
     return !gap.evidence.empty() && std::ranges::all_of(gap.evidence, [&](std::size_t index) {
       const RunFinding& one = statements[index];
-      return one.text.id == Msg::evidence_predicted || one.text.has(Msg::cut_would_lose);
+      return one.text.id == Msg::evidence_predicted || one.text.has(Msg::cut_would_lose) ||
+             (one.run == a_.rehearsal && tells_harm_of_cuts(one.text));
     });
   }
 

@@ -40,7 +40,17 @@ Section rehearsal_section(const RehearsalResult& rehearsal, const View& view) {
     pause.qualifier = {Msg::reh_resync,
                        {FigureValue{format_bytes(static_cast<std::uint64_t>(*bytes))}}};
   Cards cards{{predicted, pause}};
-  if (const auto& cut = rehearsal.power_cut; cut && cut->seen == LossSeen::on_copy) {
+  const std::optional<RpoResult>& cut = rehearsal.power_cut;
+  const CutTally cuts = cut ? cut->cuts.all() : CutTally();
+  if (cuts.does_not_start > 0) {
+    Cards::Card card{Msg::cuts_card_no_start, CountValue{cuts.does_not_start}};
+    card.unit = {Msg::card_of, {CountValue{cuts.known()}}};
+    card.qualifier = Msg::loss_on_copy;
+    card.tone = tone_of(Verdict::fail);
+    cards.cards.insert(cards.cards.begin(), std::move(card));
+  }
+  // "None lost" would be the word of one copy against another.
+  if (cut && cut->seen == LossSeen::on_copy && (cut->lost + cut->stuck > 0 || cuts.bad() == 0)) {
     const std::uint64_t lost = cut->lost + cut->stuck;
     Cards::Card& card = cards.cards.emplace_back(Cards::Card{Msg::cut_card, CountValue{lost}});
     card.unit = {Msg::card_of, {CountValue{cut->acknowledged}}};

@@ -67,7 +67,12 @@ Text too_long(const RunReport& report) {
 Text missed_limits(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
   Text files;
-  if (rpo.unusable() > report.lost_allowed)
+  const CutTally cuts = rpo.cuts.all();
+  if (cuts.does_not_start > 0)
+    files = Msg::run_missed_start_on_copy;
+  else if (cuts.uploads_lost > 0 && report.lost_allowed == 0)
+    files = Msg::run_missed_loss_on_copy;
+  else if (rpo.unusable() > report.lost_allowed)
     files = rpo.seen == LossSeen::on_copy ? Msg::run_missed_loss_on_copy
             : rpo.lost > 0                ? Msg::run_missed_loss
                                           : Msg::run_missed_unreadable;

@@ -57,6 +57,23 @@ void add_storage(Conditions& table) {
   });
 }
 
+// How many power cuts on copies have ended so, with those of earlier runs.
+std::uint64_t cuts(C claim, const std::string& end) {
+  std::uint64_t own = 0;
+  std::uint64_t earlier = 0;
+  for (const Event* event : claim.seen.events("run.cut-on-copy")) {
+    const nlohmann::json cut = nlohmann::json::parse(event->text);
+    if (cut.contains("earlier")) earlier = cut.at("earlier").at(end).get<std::uint64_t>();
+    if (cut.contains("why")) continue;
+    const char* const seen = cut.contains("no_start")           ? "does_not_start"
+                             : cut.at("takes_uploads") == false ? "takes_no_uploads"
+                             : cut.at("bad").empty()            ? "whole"
+                                                                : "uploads_lost";
+    if (seen == end) ++own;
+  }
+  return own + earlier;
+}
+
 void add_protection(Conditions& table) {
   table.add({"run_would_lose"}, [](C c) {
     const Writes& writes = c.seen.writes;
@@ -66,8 +83,20 @@ void add_protection(Conditions& table) {
   table.add({"loss_on_copy", "rpo_on_copy", "rpo_on_copy_none"},
             [](C c) { return c.seen.writes.copied_at.has_value(); });
   table.add({"run_missed_loss_on_copy"}, [](C c) {
-    return c.seen.writes.copied_at && c.seen.writes.lost + c.seen.writes.stuck > 0;
+    return c.seen.writes.copied_at &&
+           (c.seen.writes.lost + c.seen.writes.stuck > 0 || cuts(c, "uploads_lost") > 0);
   });
+  table.add({"run_missed_start_on_copy", "rpo_not_started"},
+            [](C c) { return cuts(c, "does_not_start") > 0; });
+  table.add({"cuts_no_start"}, [](C c) { return c.count(0) == cuts(c, "does_not_start"); });
+  table.add({"cuts_no_uploads"}, [](C c) { return c.count(0) == cuts(c, "takes_no_uploads"); });
+  table.add({"cuts_lose"}, [](C c) { return c.count(0) == cuts(c, "uploads_lost"); });
+  table.add({"cuts_few"}, [](C c) { return c.count(0) == cuts(c, "whole") && c.count(0) < 20; });
+  table.add({"cuts_harmless"}, [](C c) {
+    return c.count(0) == cuts(c, "whole") && c.count(0) >= 20 &&
+           cuts(c, "does_not_start") + cuts(c, "takes_no_uploads") + cuts(c, "uploads_lost") == 0;
+  });
+  table.add_without_claim({"rpo_on_copies", "cuts_only_earlier"});
   table.add({"rpo_no_copy", "rpo_not_copied"},
             [](C c) { return c.seen.has("run.discarded") && !c.seen.writes.copied_at; });
   table.add({"rpo_no_uploads"},

@@ -206,14 +206,19 @@ void Oracle::read_writes() {
   if (has("run.discarded") && writes.lost == 0) read_copy(acknowledged);
 }
 
-// A protected fault has the loss of the copy, and without one no write counts as read.
+// A protected fault has the loss of the worst copy, and without one no write counts as read.
 void Oracle::read_copy(const AcknowledgedWrites& acknowledged) {
-  const auto copies = events("run.cut-on-copy", "cut_ns");
+  const auto copies = events("run.cut-on-copy", "from_ns");
   if (copies.empty()) {
     if (writes.unread + writes.stuck == 0) writes.unread = writes.acknowledged;
     return;
   }
-  const nlohmann::json copy = nlohmann::json::parse(copies.front()->text);
+  const auto harm = [](const Event* event) {
+    const nlohmann::json one = nlohmann::json::parse(event->text);
+    return std::pair(one.at("bad").size(),
+                     one.at("cut_ns").get<TimeNs>() - one.at("from_ns").get<TimeNs>());
+  };
+  const nlohmann::json copy = nlohmann::json::parse(std::ranges::max(copies, {}, harm)->text);
   writes = {.copied_at = copy.at("cut_ns").get<TimeNs>()};
   for (const auto& [key, write] : acknowledged)
     if (write.first >= copy.at("from_ns") && write.first <= writes.copied_at) ++writes.acknowledged;

@@ -53,7 +53,9 @@ std::optional<TimeCost> measured_time(const NeedResult& result) {
 // "None lost" needs every write of every run read back.
 std::optional<DataCost> measured_data(const NeedResult& result) {
   const auto is_read_back = [](const Row& run) {
-    return run->knows_loss() && run->rpo.not_read_back() == 0;
+    const bool is_enough =
+        run->loss_seen == LossSeen::on_cluster || run->rpo.cuts.all().rules_out_loss();
+    return run->knows_loss() && run->rpo.not_read_back() == 0 && is_enough;
   };
   if (result.runs.empty() || (result.lost == 0 && !std::ranges::all_of(result.runs, is_read_back)))
     return std::nullopt;
@@ -141,15 +143,18 @@ std::optional<RunFinding> predicted_miss(AssessRule rule, std::size_t need,
 std::optional<RunFinding> loss_on_copy(const Assessment& assessment) {
   if (!assessment.rehearsal) return std::nullopt;
   for (const RehearsedStandby& standby : assessment.rehearsal->standbys)
-    if (standby.cut.unusable() > 0)
+    if (standby.cut.unusable() > 0 || standby.cut.cuts.all().bad() > 0)
       return RunFinding{Verdict::fail, standby.cut_words, assessment.rehearsal};
   return std::nullopt;
 }
 
 std::vector<Text> plain_reasons(const Assessment& assessment) {
   std::vector<Text> reasons;
-  if (assessment.has(AssessRule::service_loss, Verdict::fail))
-    reasons.emplace_back(loss_on_copy(assessment) ? Msg::why_lost_on_copy : Msg::why_writes_lost);
+  const std::optional<RunFinding> on_copy = loss_on_copy(assessment);
+  if (on_copy && on_copy->text.has(Msg::cuts_no_start))
+    reasons.emplace_back(Msg::why_no_start_on_copy);
+  else if (assessment.has(AssessRule::service_loss, Verdict::fail))
+    reasons.emplace_back(on_copy ? Msg::why_lost_on_copy : Msg::why_writes_lost);
   for (const NodeCost& cost : assessment.nodes) {
     if (node_costs::misses(assessment, AssessRule::served_again, cost.need))
       reasons.push_back({Msg::why_stays_down, {cost.node}});

@@ -23,6 +23,7 @@ struct Takeover {
   std::optional<double> ms = {};
   Text why_unknown = {};
   Text why_impossible = {};
+  Text may_not_start = {};  // on any node, after a power cut
 };
 
 // One standby that can take over is enough, and the slowest of those sets the time.
@@ -31,6 +32,7 @@ Takeover rehearsed_takeover(const Row& rehearsal) {
   if (rehearsal->standbys.empty()) return {.why_unknown = rehearsal->why_not};
   Takeover takeover;
   for (const RehearsedStandby& standby : rehearsal->standbys) {
+    takeover.may_not_start = failed_starts_text(standby.cut.cuts);
     takeover.ms = std::max(takeover.ms, standby.predicted_ms);
     takeover.why_unknown =
         standby.predicted_by.id == Msg::reh_predicted_by ? standby.summary : standby.predicted_by;
@@ -57,6 +59,8 @@ std::optional<Text> promoter_of(const Survey& survey) {
 }
 
 TimeCost time_of_primary(const Takeover& takeover, const std::optional<Text>& promoter) {
+  if (!takeover.may_not_start.empty())
+    return {Basis::predicted, Until::person, Msg::cost_person_repairs, takeover.may_not_start};
   if (!takeover.why_impossible.empty())
     return {.basis = Basis::predicted,
             .until = Until::node_back,
@@ -168,11 +172,12 @@ DataCost predict_data(const std::string& node, const std::string& primary, const
   const RehearsedStandby* const standby = worst_cut(rehearsal);
   if (standby == nullptr || standby->cut_words.empty()) return {.note = Msg::cost_no_cut};
   const RpoResult& cut = standby->cut;
-  if (cut.unusable() == 0 && (cut.acknowledged == 0 || cut.not_read_back() > 0))
-    return {.note = standby->cut_words};
+  const bool is_sure =
+      cut.acknowledged > 0 && cut.not_read_back() == 0 && cut.cuts.all().rules_out_loss();
+  if (cut.unusable() == 0 && !is_sure) return {.note = standby->cut_words};
   return {Basis::predicted,
           {Msg::cost_lost, {CountValue{cut.unusable()}, CountValue{cut.acknowledged}}},
-          clauses(Msg::loss_on_copy, cut_details(cut)),
+          clauses(clauses(Msg::loss_on_copy, cut_details(cut)), no_harm_text(cut.cuts)),
           cut.unusable(),
           cut.acknowledged};
 }

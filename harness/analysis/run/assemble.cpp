@@ -251,6 +251,7 @@ RunReport assemble(const AssembleInput& input) {
   if (!report.soak) report.impacts = impacts_of(run);
   report.latencies = measure_latency(input.history, input.scenario, facts);
   report.rpo = measure_rpo(input.history, facts);
+  if (!facts.cuts_on_copy.empty()) report.power_cuts = power_cuts_of(facts);
   report.evidence_level = report.rpo.acknowledged > report.rpo.unaudited ? "E5" : "E0";
   if (CanaryMeasurement canary = measure_canary(input.history, facts); canary.stretches > 0)
     report.blocks = std::move(canary);

@@ -43,7 +43,8 @@ CheckResult nothing_is_lost(const RunReport& report) {
   if (report.rpo.lost == 0 && stale != nullptr && !stale->evidence.empty())
     return fail_because(stale->message);
   const CheckResult rpo = rule_from(check_of(report, kRpo));
-  if (report.rpo.lost + report.rpo.broken > 0) return fail_because(rpo.message);
+  if (report.rpo.lost + report.rpo.broken + report.rpo.cuts.all().bad() > 0)
+    return fail_because(rpo.message);
   if (report.in_docker) return unknown_because(Msg::limit_docker);
   return rpo.verdict == Verdict::pass ? rpo : unknown_because(rpo.message);
 }

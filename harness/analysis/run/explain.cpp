@@ -80,7 +80,7 @@ Text files_story(const RunReport& report) {
   for (const CheckResult& check : report.checks) {
     const bool tells_broken = check.name == kBrokenFiles.name && rpo.broken > 0;
     const bool tells_lost =
-        rpo.lost > 0 || (rpo.seen == LossSeen::on_copy && failed_check(report, kRpo) != nullptr)
+        rpo.lost > 0 || (rpo.seen != LossSeen::on_cluster && failed_check(report, kRpo) != nullptr)
             ? check.name == kRpo.name
             : check.name == kStaleReads.name && !check.evidence.empty();
     // Only a stuck file is broken without being lost.

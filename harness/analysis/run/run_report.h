@@ -227,7 +227,8 @@ struct RunReport {
   std::optional<CanaryMeasurement> blocks;  // none: no block canary was running
   std::optional<AlarmResult> alarm;         // none: alarms were not watched, or there was no fault
   std::vector<RehearsalResult> rehearsals;
-  std::optional<TrialResult> trial;  // in their place
+  std::optional<PowerCuts> power_cuts;  // on copies
+  std::optional<TrialResult> trial;     // in their place
   std::vector<KindResult> household;
   std::vector<CapacityResult> capacity;
   std::vector<CheckResult> checks;

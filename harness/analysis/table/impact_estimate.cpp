@@ -12,6 +12,8 @@ namespace {
 
 constexpr std::size_t kLatestOfEach = 5;
 constexpr std::size_t kRunsForSurvival = 300;
+// The data changes even if the cluster does not.
+constexpr std::chrono::weeks kCutsCountFor(5);
 
 std::optional<Nanos> as_duration(const std::optional<double>& ms) {
   return ms ? std::optional(Nanos(static_cast<std::int64_t>(*ms * 1e6))) : std::nullopt;
@@ -88,6 +90,16 @@ EarlierRuns with_survival(EarlierRuns earlier, const std::vector<RunSummary>& pa
     break;
   }
   return earlier;
+}
+
+std::vector<CountedCuts> recent_cuts(const std::vector<RunSummary>& past,
+                                     std::chrono::system_clock::time_point now) {
+  const std::string oldest_utc = format_utc(now - kCutsCountFor);
+  std::vector<CountedCuts> cuts;
+  for (const RunSummary& run : past)
+    if (run.cuts && !run.cuts->cluster_state.empty() && run.started_utc >= oldest_utc)
+      cuts.push_back(*run.cuts);
+  return cuts;
 }
 
 Price estimate_impact(const Scenario& scenario, const Cluster& cluster,

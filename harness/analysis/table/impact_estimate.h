@@ -11,6 +11,9 @@ EarlierRuns earlier_runs(const std::vector<RunSummary>& past, const Scenario& sc
 // only recent runs count whose folders are still in `runs`.
 EarlierRuns with_survival(EarlierRuns earlier, const std::vector<RunSummary>& past,
                           const std::string& scenario, const std::filesystem::path& runs);
+// The power cuts on copies that still count.
+std::vector<CountedCuts> recent_cuts(const std::vector<RunSummary>& past,
+                                     std::chrono::system_clock::time_point now);
 // With DRBD's settings as the newest run found them, or else its defaults.
 Price estimate_impact(const Scenario& scenario, const Cluster& cluster,
                       const std::vector<RunSummary>& past);

@@ -81,12 +81,14 @@ void take_recovery(RunRow& row, const RunReport& report) {
 
 RehearsedStandby rehearsed_standby(const RehearsalResult& rehearsal) {
   const std::optional<RpoResult>& cut = rehearsal.power_cut;
+  RpoResult figures = cut && cut->seen == LossSeen::on_copy ? *cut : RpoResult();
+  if (cut) figures.cuts = cut->cuts;
   return {rehearsal.verdict,
           rehearsal.summary,
           rehearsal.predicted_outage_ms,
           rehearsal.predicted_by,
-          cut && cut->seen == LossSeen::on_copy ? *cut : RpoResult(),
-          cut ? power_cut_text(*cut) : Text()};
+          std::move(figures),
+          cut ? clauses(failed_starts_text(cut->cuts), power_cut_text(*cut)) : Text()};
 }
 
 bool only_its_limit_is_open(const RunRow& run) {

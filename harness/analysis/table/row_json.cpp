@@ -68,6 +68,7 @@ struct RowParts {
     fields("rate_hz", rpo.rate_hz);
     fields("is_lower_bound", rpo.is_lower_bound);
     fields("takes_uploads", rpo.takes_uploads);
+    fields("cuts", rpo.cuts);
   }
   void operator()(JsonFields& fields, RehearsedStandby& standby) const {
     fields("verdict", standby.verdict);

@@ -170,6 +170,7 @@ RunSummary summary_of(const Json& result) {
   fields("why", run.why);
   fields("class", run.cluster_class);
   fields.if_set("accepted", run.accepted);
+  fields.if_set("power_cuts", run.cuts);
   message_field(fields, "aborted", run.aborted);
   // This is the one rule for which runs count.
   run.counts = (run.verdict == RunVerdict::pass || run.verdict == RunVerdict::violated) &&

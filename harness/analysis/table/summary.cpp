@@ -82,6 +82,7 @@ void kept_fields(JsonFields& fields, RunSummary& run) {
   fields.if_set("one_copy_ms", run.one_copy_ms);
   fields.if_set("resync_bits_per_s", run.resync_bits_per_s);
   fields.if_set("product", run.product);
+  fields.if_set("power_cuts", run.cuts);
   fields.if_set("crash_resyncs", run.crash_costs);
 }
 

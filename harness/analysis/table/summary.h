@@ -73,6 +73,7 @@ struct RunSummary {
   std::uint64_t not_read = 0;    // likewise; nobody knows whether they are there
   LossSeen loss_seen = LossSeen::on_cluster;
   std::optional<PastRehearsal> rehearsal;
+  std::optional<CountedCuts> cuts;  // on copies
 
   // What the impact of later runs is estimated from.
   std::vector<std::string> targets;  // the node of each fault

@@ -130,16 +130,33 @@ void take_power(RunFacts& facts, const Event& event, const Json& json) {
 
 CutOnCopyFacts cut_on_copy_of(const Json& json) {
   CutOnCopyFacts cut{json_text_at(json, {"node"}),
-                     message_at(json, "why"),
+                     cut_end_of(json),
+                     message_at(json, json.contains("no_start") ? "no_start" : "why"),
                      json_integer_at(json, {"from_ns"}).value_or(0),
                      json_integer_at(json, {"cut_ns"}).value_or(0),
                      {},
-                     flag_of(json, "takes_uploads")};
+                     json_text_at(json, {"cluster_state"}),
+                     json_as<CutTally>(json_at(json, {"earlier"}))};
   for (const Json& write : json_at(json, {"bad"}))
     cut.bad[{write.at(0).get<SourceId>(), write.at(1).get<std::uint64_t>()}] =
         write.at(2).is_null() ? std::nullopt
                               : std::optional(static_cast<LedgerStep>(write.at(2).get<int>()));
   return cut;
+}
+
+// Release 2.0.0 recorded every failed start after a cut as unknown, with its reason only in words.
+void blame_old_cuts(RunFacts& facts, const Json& step) {
+  if (json_text_at(step, {"step"}) != "service" || json_text_at(step, {"verdict"}) != "pass")
+    return;
+  for (CutOnCopyFacts& cut : facts.cuts_on_copy) {
+    if (cut.why.id != Msg::cut_no_start || cut.node != json_text_at(step, {"node"})) continue;
+    const Text reason(Msg::name_only, cut.why.values);
+    if (starts_with_any(reason.english(), {"it was still starting", "it ran out of memory",
+                                           "it was killed", "it called other machines"}))
+      continue;
+    cut.end = CutEnd::does_not_start;
+    cut.why = reason;
+  }
 }
 
 void take_aftermath(Aftermath& aftermath, const Event& event, const Json& json) {
@@ -285,6 +302,7 @@ RunFacts read_facts(const History& history) {
   RunFacts facts;
   for (const Event& event : history.events) {
     if (event.kind == kinds::kKubernetesPod) take_moved_pod(facts, event);
+    if (event.kind == kinds::kRehearsalStep) blame_old_cuts(facts, event.fields());
     const bool ours = event.kind.starts_with("run.") || event.kind.starts_with("fault.") ||
                       event.kind.starts_with("operator.") || event.kind == kinds::kPowerSeen;
     if (!ours) continue;

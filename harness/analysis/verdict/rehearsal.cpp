@@ -121,7 +121,12 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
   RehearsalResult result;
   result.node = fault.node;
   take_numbers(result, steps);
+  if (contains(facts.cuts_on_copy, &CutOnCopyFacts::node, fault.node))
+    result.power_cut = measure_on_copies(history, facts);
+  // Both disks would hold the damage, so this is worse than any defect of the standby.
+  const Text no_start = result.power_cut ? failed_starts_text(result.power_cut->cuts) : Text();
   std::vector<Text> defects;
+  if (!no_start.empty()) defects.push_back(no_start);
   Text open;
   for (const StepKind& kind : kSteps) {
     const json& fields = json_at(steps, {kind.name});
@@ -159,11 +164,11 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
         result.summary, blocks.is_null() ? Text(Msg::reh_blocks_none) : message_at(blocks, "what"));
   }
   result.summary = clauses(result.summary, baseline_note(history));
-  if (const auto* cut = find_by(facts.cuts_on_copy, &CutOnCopyFacts::node, fault.node)) {
-    result.power_cut = measure_on_copy(history, *cut);
-    result.summary = clauses(result.summary, power_cut_text(*result.power_cut));
-  }
-  if (!result.power_cut || result.power_cut->seen == LossSeen::nowhere)
+  if (result.power_cut) result.summary = clauses(result.summary, power_cut_text(*result.power_cut));
+  if (!no_start.empty())
+    result.steps.push_back({"power_cut", Msg::reh_step_cut, Verdict::fail, no_start,
+                            Msg::reh_fix_cut, fault.intended_at.value_or(0)});
+  else if (!result.power_cut || result.power_cut->seen == LossSeen::nowhere)
     result.not_covered.emplace_back(Msg::reh_cut_not_covered);
   return result;
 }
@@ -226,10 +231,16 @@ Text cut_details(const RpoResult& cut) {
 }
 
 Text power_cut_text(const RpoResult& cut) {
+  const CutTally all = cut.cuts.all();
+  Text shares = clauses(other_harms_text(cut.cuts), no_harm_text(cut.cuts));
+  const bool has_harm = cut.lost + cut.stuck > 0 || !cut.takes_uploads;
+  // A harmless or unread copy is no news beside a bad one.
+  if (!has_harm && all.bad() > 0) return shares;
   if (cut.seen == LossSeen::nowhere) return {Msg::cut_unknown, {inner(cut.unseen_because)}};
-  return with_note(
+  const Text figure = with_note(
       {Msg::cut_would_lose, {CountValue{cut.lost + cut.stuck}, CountValue{cut.acknowledged}}},
       cut_details(cut));
+  return has_harm && all.known() == 1 ? figure : clauses(figure, shares);
 }
 
 std::int64_t DiskCoverage::differing_bytes() const {

@@ -51,7 +51,7 @@ struct RehearsalResult {
   Text predicted_by;                          // what that includes, or why there is none
 };
 
-// What a power cut on a copy has lost, or why that is unknown.
+// What the power cuts on copies have lost, or why that is unknown; without failed starts.
 Text power_cut_text(const RpoResult& cut);
 Text cut_details(const RpoResult& cut);  // what that has beside the count
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "harness/analysis/verdict/samples.h"
@@ -111,14 +112,8 @@ RpoResult measure(const History& history, const Entries& entries, const RunFacts
   return result;
 }
 
-}  // namespace
-
-RpoResult measure_on_cluster(const History& history, const RunFacts& facts) {
-  return measure(history, entries_of(history), facts);
-}
-
 RpoResult measure_on_copy(const History& history, const CutOnCopyFacts& cut) {
-  const bool was_read = cut.unknown_because.empty();
+  const bool was_read = cut.why.empty();
   Entries entries = entries_of(history);
   std::erase_if(entries, [&](const auto& one) {
     const std::optional<TimeNs>& at = one.second.acknowledged_at;
@@ -134,22 +129,39 @@ RpoResult measure_on_copy(const History& history, const CutOnCopyFacts& cut) {
   fault.effect_at = fault.confirmed_at = cut.cut_at;
   RpoResult result = measure(history, entries, as_if);
   result.seen = was_read ? LossSeen::on_copy : LossSeen::nowhere;
-  result.unseen_because = cut.unknown_because;
-  result.takes_uploads = cut.takes_uploads || !was_read;
+  result.unseen_because = cut.end == CutEnd::does_not_start ? Text(Msg::rpo_not_started) : cut.why;
+  result.takes_uploads = cut.end != CutEnd::takes_no_uploads;
   return result;
+}
+
+}  // namespace
+
+RpoResult measure_on_cluster(const History& history, const RunFacts& facts) {
+  return measure(history, entries_of(history), facts);
+}
+
+RpoResult measure_on_copies(const History& history, const RunFacts& facts) {
+  // A copy that was read has figures. Among equals, that of the longest stretch tells most.
+  const auto weight = [](const CutOnCopyFacts& cut) {
+    return std::tuple(cut.why.empty(), cut.end, cut.bad.size(), cut.cut_at - cut.from);
+  };
+  CutOnCopyFacts none;
+  none.why = Msg::rpo_not_copied;
+  const std::vector<CutOnCopyFacts>& cuts = facts.cuts_on_copy;
+  RpoResult worst =
+      measure_on_copy(history, cuts.empty() ? none : *std::ranges::max_element(cuts, {}, weight));
+  worst.cuts = power_cuts_of(facts);
+  return worst;
 }
 
 RpoResult measure_rpo(const History& history, const RunFacts& facts) {
   RpoResult real = measure_on_cluster(history, facts);
   if (!facts.protection_hid_loss || real.lost > 0 || real.stuck_for_good > 0) return real;
-  CutOnCopyFacts none;
-  none.unknown_because = Msg::rpo_not_copied;
-  RpoResult copy =
-      measure_on_copy(history, facts.cuts_on_copy.empty() ? none : facts.cuts_on_copy.front());
+  RpoResult copy = measure_on_copies(history, facts);
   copy.kept_in = real.kept_in;
   // A good copy does not vouch for writes that nobody could read on the cluster.
   const bool is_in_doubt = real.unaudited + real.stuck > 0;
-  return is_in_doubt && copy.lost == 0 && copy.stuck == 0 ? real : copy;
+  return is_in_doubt && copy.cuts.all().bad() == 0 ? real : copy;
 }
 
 std::vector<LostWrite> RpoResult::broken_writes() const {
@@ -263,8 +275,7 @@ CheckResult judge_counts(const CheckContext& context, const RpoResult& rpo) {
       {Msg::rpo_lost_allowed, {inner(counts), CountValue{allowed}, inner(window_in_words(rpo))}});
 }
 
-CheckResult judge(const CheckContext& context) {
-  const RpoResult rpo = measure_rpo(context.history, context.facts);
+CheckResult judge_figures(const CheckContext& context, const RpoResult& rpo) {
   if (rpo.seen == LossSeen::nowhere)
     return unknown_because({Msg::rpo_no_copy, {inner(rpo.unseen_because)}});
   CheckResult result = judge_counts(context, rpo);
@@ -273,6 +284,25 @@ CheckResult judge(const CheckContext& context) {
   if (!rpo.takes_uploads) result.add(fail_because(Msg::rpo_no_uploads));
   const bool has_lost = rpo.lost > 0 || result.verdict == Verdict::fail;
   result.message = {has_lost ? Msg::rpo_on_copy : Msg::rpo_on_copy_none, {inner(result.message)}};
+  return result;
+}
+
+// Good copies never outweigh a bad one, and a few of them prove nothing.
+CheckResult judge(const CheckContext& context) {
+  const RpoResult rpo = measure_rpo(context.history, context.facts);
+  CheckResult result = judge_figures(context, rpo);
+  if (rpo.seen == LossSeen::on_cluster) return result;
+  const CutTally cuts = rpo.cuts.all();
+  const bool allows_loss = context.scenario.expect.lost_max > 0U;
+  const bool is_harmed = cuts.bad() > (allows_loss ? cuts.uploads_lost : 0);
+  if (cuts.does_not_start > 0 || (is_harmed && result.verdict != Verdict::fail)) {
+    const Text harms = clauses(failed_starts_text(rpo.cuts), other_harms_text(rpo.cuts));
+    result.verdict = Verdict::fail;
+    result.message = {Msg::rpo_on_copies, {inner(harms)}};
+  } else if (result.verdict == Verdict::pass && cuts.bad() == 0) {
+    result.verdict = cuts.rules_out_loss() ? Verdict::pass : Verdict::unknown;
+    result.message = clauses(result.message, no_harm_text(rpo.cuts));
+  }
   return result;
 }
 

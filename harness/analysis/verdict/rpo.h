@@ -2,6 +2,7 @@
 #pragma once
 
 #include "harness/analysis/verdict/check.h"
+#include "harness/analysis/verdict/power_cuts.h"
 
 namespace ernstfall {
 
@@ -24,6 +25,7 @@ struct RpoResult {
   LossSeen seen = LossSeen::on_cluster;
   Text unseen_because;
   bool takes_uploads = true;  // on the copy
+  PowerCuts cuts;             // on all copies; the other figures are those of the worst one
   std::uint64_t acknowledged = 0;
   std::uint64_t acknowledged_before_effect = 0;
   std::uint64_t indeterminate = 0;  // no answer; may or may not exist
@@ -55,7 +57,7 @@ Text found_text(LedgerStep found_as);  // "lost", "empty" ...
 Evidence evidence_for(const History& history, const LostWrite& write, std::optional<TimeNs> effect);
 
 RpoResult measure_on_cluster(const History& history, const RunFacts& facts);
-RpoResult measure_on_copy(const History& history, const CutOnCopyFacts& cut);
+RpoResult measure_on_copies(const History& history, const RunFacts& facts);
 // The one that counts for the run. A loss on the cluster always does.
 RpoResult measure_rpo(const History& history, const RunFacts& facts);
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/foundation/history/cut_tally.h"
 #include "harness/foundation/history/fault_traits.h"
 #include "harness/foundation/history/history.h"
 #include "harness/foundation/history/node_fate.h"
@@ -126,12 +127,14 @@ void json_fields(JsonFields& fields, Aftermath::Note& note);
 // See kinds::kCutOnCopy.
 struct CutOnCopyFacts {
   std::string node;
-  Text unknown_because;
+  CutEnd end = CutEnd::unknown;
+  Text why;  // no file was read: the service did not start, or the end is unknown
   TimeNs from = 0;
   TimeNs cut_at = 0;
   // By source and number; none: it could not be read. All other writes were found.
   std::map<std::pair<SourceId, std::uint64_t>, std::optional<LedgerStep>> bad;
-  bool takes_uploads = false;
+  std::string cluster_state;
+  CutTally earlier;
 };
 
 // What a sweep or a `for_each` recorded; see harness/execution/run/series.h.

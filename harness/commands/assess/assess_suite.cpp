@@ -239,6 +239,8 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
     made.code = ExitCode::dirty;
     return made;
   }
+  // Its power cuts on copies count for the faults, too.
+  if (made.survey->rehearsal) table.runs.push_back(*made.survey->rehearsal);
   hold_faults_back(*made.survey, choice.of_nights, to_run);
   if (const auto nodes = NodeSet::open(cluster, *suite.world))
     made.journals = ask_journals(**nodes, table.runs, stop);

@@ -43,6 +43,7 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   const std::vector<RunSummary> before =
       past != nullptr ? past->runs : past_runs(runs, on.name, dry_run);
   made.earlier = with_survival(earlier_runs(before, scenario), before, scenario.name, runs);
+  made.earlier.cuts = recent_cuts(before, wall_now());
   made.language = output.language;
   made.on_emergency = [&on, language = output.language, outside = world](const OwnerNews& news,
                                                                          const auto& folder) {

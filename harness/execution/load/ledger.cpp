@@ -1,6 +1,8 @@
 // ledger: a schedule that sends writes, a book that records them, and the audit that reads them back.
 #include "harness/execution/load/ledger.h"
 
+#include <atomic>
+
 #include "harness/execution/load/ledger_audit.h"
 #include "harness/execution/load/ledger_book.h"
 #include "probes/http_judgement.h"
@@ -21,6 +23,8 @@ constexpr std::uint64_t kMaxFileBytes = 16U << 20U;
 constexpr Nanos kLastWriteMargin = std::chrono::seconds(2);
 // A quarter of the engine: the probes must find room while this load hangs.
 constexpr std::size_t kMaxWritesInFlight = HttpEngine::kMaxInFlight / 4;
+constexpr Nanos kBusyPeriod = std::chrono::milliseconds(250);
+constexpr std::uint64_t kBusyBytesMax = 2U << 20U;  // each time; they stay until the run ends
 
 Status check_spec(const LoadSpec& spec) {
   if (!(spec.rate_hz > 0) || spec.rate_hz > kMaxWritesHz)
@@ -62,6 +66,11 @@ bool send_write(const std::shared_ptr<OpenWrite>& write, HttpRequest request) {
   });
 }
 
+struct BusyClients {
+  std::atomic<std::size_t> uploading = 0;
+  std::atomic<bool> have_failed = false;
+};
+
 class WebdavLedger final : public Ledger {
  public:
   WebdavLedger(HistoryWriter& history, HttpEngine& http, const Cluster& cluster, std::string run_id,
@@ -94,6 +103,22 @@ class WebdavLedger final : public Ledger {
         [this](TimeNs slot, TimeNs) { miss(slot, "this machine was late by more than a period"); }};
     ERNSTFALL_TRY(schedule_, start_schedule(history_.clock(), {writes}));
     return {};
+  }
+
+  void upload_busily(std::size_t clients, const std::stop_token& stop) override {
+    std::uint64_t files_left = kBusyBytesMax / body_of(0).size();
+    const auto end = [busy = busy_](Outcome outcome, const HttpResponse& /*last*/) {
+      if (outcome != Outcome::ok) busy->have_failed = true;
+      --busy->uploading;
+    };
+    while (sleep_until(Deadline::after(kBusyPeriod), stop) && !busy_->have_failed) {
+      if (turn_.is_strained(history_.clock().now())) continue;
+      for (std::size_t client = busy_->uploading; client < clients && files_left > 0; ++client) {
+        --files_left;
+        ++busy_->uploading;
+        if (!send(end)) end(Outcome::missed, {});
+      }
+    }
   }
 
   void stop_writing() override { schedule_.stop(); }
@@ -143,25 +168,32 @@ class WebdavLedger final : public Ledger {
   void write(TimeNs slot) {
     if (!turn_.take(slot)) return;
     if (!restraint_->may_ask(slot, turn_.longest_pause())) return turn_.forget(slot);
-    const auto seq = book_->begin();
-    if (!seq) return miss(slot, seq.error().what);
-    HttpRequest put = request_for("PUT", *seq);
-    put.body = body_of(*seq);
-    put.timeout = spec_.timeout;
-    const auto end = [book = book_, restraint = restraint_, turn = turn_, slot, number = *seq,
-                      by_tus = way_ != UploadWay::put](LedgerStep step, Outcome outcome,
-                                                       const HttpResponse& last) {
+    const auto end = [restraint = restraint_, turn = turn_, slot](Outcome outcome,
+                                                                  const HttpResponse& last) {
       restraint->take(slot, last);
       turn.end(slot, outcome, last);
-      book->end(number, step, last.ended, code_of(last),
+    };
+    if (const Status sent = send(end); !sent) miss(slot, sent.error().what);
+  }
+
+  // Uploads the next entry. After an error, `on_end` is not called.
+  Status send(std::function<void(Outcome, const HttpResponse& last)> on_end) {
+    ERNSTFALL_TRY(const std::uint64_t seq, book_->begin());
+    HttpRequest put = request_for("PUT", seq);
+    put.body = body_of(seq);
+    put.timeout = spec_.timeout;
+    const auto end = [book = book_, tell = std::move(on_end), seq, by_tus = way_ != UploadWay::put](
+                         LedgerStep step, Outcome outcome, const HttpResponse& last) {
+      tell(outcome, last);
+      book->end(seq, step, last.ended, code_of(last),
                 by_tus && last.completed() ? "TUS" : elide(last.error, kMaxDetailBytes));
     };
     const auto open = std::make_shared<OpenWrite>(
         OpenWrite{http_, {put, way_}, history_.clock().now() + spec_.timeout.count(), end});
-    if (send_write(open, open->upload.first())) return;
+    if (send_write(open, open->upload.first())) return {};
     constexpr std::string_view kFull = "too many HTTP requests are in flight";
-    book_->end(*seq, LedgerStep::refused, history_.clock().now(), 0, std::string(kFull));
-    miss(slot, kFull);
+    book_->end(seq, LedgerStep::refused, history_.clock().now(), 0, std::string(kFull));
+    return fail(Errc::refused, "{}", kFull);
   }
 
   HistoryWriter& history_;
@@ -179,6 +211,7 @@ class WebdavLedger final : public Ledger {
   const std::shared_ptr<LedgerBook> book_;
   const std::shared_ptr<Restraint> restraint_;
   const ServiceTurn turn_;
+  const std::shared_ptr<BusyClients> busy_ = std::make_shared<BusyClients>();
   Thread schedule_;
 };
 

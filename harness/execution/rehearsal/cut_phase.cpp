@@ -2,10 +2,8 @@
 // state that a cut of the Primary could leave. The service starts on it, and the ledger is read back.
 #include "embedded/rehearsal.h"
 #include "harness/execution/rehearsal/rehearsal.h"
-#include "harness/execution/run/phases.h"
 #include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/lists.h"
-#include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/stored.h"
 #include "probes/service_request.h"
 
@@ -13,11 +11,15 @@ namespace ernstfall {
 namespace cut_phase {
 namespace {
 
-using nlohmann::json;
-
 // Older files were flushed long ago, and the result has to fit into one event.
 constexpr std::size_t kFilesMax = 2000;
-constexpr Nanos kCopyMax = std::chrono::minutes(15);  // scaled
+constexpr std::size_t kFilesMin = 10;
+// A start after a crash may need a second try, or more time than a clean one.
+constexpr int kStartsMax = 3;
+// Once a copy has proven a loss, later ones only add to its share, which is not worth a minute each.
+constexpr Nanos kPatienceAfterLoss = std::chrono::seconds(9);
+constexpr Nanos kBusyMin = std::chrono::seconds(2);
+constexpr std::uint32_t kBusyLongerMaxMs = 3000;
 constexpr Nanos kAskAgainAfter = std::chrono::seconds(3);
 
 // A proxy sends the others while the service is away or busy.
@@ -41,58 +43,22 @@ bool may_change(std::optional<LedgerStep> step) {
   return !step || step == LedgerStep::stuck || step == LedgerStep::unreadable;
 }
 
-// The rehearsal's own step, or one like it on a standby that has the data.
-Result<FaultStep> step_for_copy(const RunContext& run, const FaultStep& before) {
-  if (rehearses(before)) return before;
-  for (const DrbdFacts& one : run.plan.state.drbd)
-    if (one.state->role == "Secondary" && one.state->up_to_date())
-      return FaultStep{faults_with({FaultTrait::rehearsal}).front(), one.node, {}, kCopyMax};
-  return fail_with(Errc::unsupported, Msg::cut_no_standby);
+// The newest ones, without most of those that were read on an earlier copy.
+std::vector<OwedFiles::File> files_to_read(std::vector<OwedFiles::File> files, TimeNs read_until) {
+  const auto is_new = [&](const OwedFiles::File& one) { return one.acknowledged_at > read_until; };
+  const auto fresh = static_cast<std::size_t>(std::ranges::count_if(files, is_new));
+  const std::size_t kept = std::min(files.size(), std::clamp(fresh, kFilesMin, kFilesMax));
+  files.erase(files.begin(), files.end() - static_cast<std::ptrdiff_t>(kept));
+  return files;
 }
 
-// `removed` says whether the copy is gone again.
-Result<json> measure(RunContext& run, const FaultStep& step, const std::stop_token& stop,
-                     Status& removed) {
-  ERNSTFALL_TRY(PlannedStep planned, plan_step(run.nodes, step, run.options.seed, stop));
-  if (!planned.keeps_replicating) return fail_with(Errc::unsupported, Msg::cut_needs_detach);
-  Rehearsal rehearsal(run, planned, std::nullopt, stop);
-  ERNSTFALL_CHECK(rehearsal.can_cut_power());
-  run.phase("copy", "trying a power cut on a copy on " + step.on);
-  FaultPlan& plan = planned.plans.front();
-  plan.is_in_history = false;
-  plan.confirm.clear();
-  std::get<ScriptAction>(plan.apply.front()).args.emplace_back("later");
-  const int id = run.next_aside_id++;
-  InjectOutcome outcome = run.injector->prepare(id, plan, stop);
-  if (outcome.problem.empty()) run.injector->apply(id, plan, outcome, {}, stop);
-  Result<json> found = fail_with(Errc::refused, outcome.problem);
-  if (outcome.confirmed)
-    while_guarded(run, stop,
-                  [&](const std::stop_token& over) { found = rehearsal.cut_power(over); });
-  removed = undo_aside(run, id, plan, run.within(run.scenario.node_back_max));
-  if (!removed) run.touched = true;
-  return found;
+// The run's own folder may be among what is lost.
+ServedFiles home_of(const ServedFiles& served) {
+  return {served.host, served.login, served.home() + "/"};
 }
 
 }  // namespace
 }  // namespace cut_phase
-
-Status cut_power_on_standby(RunContext& run, const PlannedStep& before,
-                            const std::stop_token& stop) {
-  Status removed;
-  const auto step = cut_phase::step_for_copy(run, before.step);
-  const Result<Json> found = step.and_then(
-      [&](const FaultStep& one) { return cut_phase::measure(run, one, stop, removed); });
-  Json fields = found ? *found : put_message("why", message_of(found.error()), {});
-  fields["node"] = step ? step->on : "";
-  if (!stop.stop_requested()) run.event(kinds::kCutOnCopy, fields);
-  if (!found)
-    run.progress.note("what a power cut would lose is unknown: " + to_string(found.error()));
-  ERNSTFALL_CHECK(removed);
-  if (stop.stop_requested() || run.aborted)
-    return fail(Errc::cancelled, "the run ended while a power cut was tried on a copy");
-  return {};
-}
 
 // Only the service can tell whether a file on its disk is of any use.
 Status Rehearsal::can_cut_power() {
@@ -108,8 +74,9 @@ Status Rehearsal::can_cut_power() {
 
 // Returns [source, seq, found as] of each file that is not whole; null where the service did not say.
 Result<nlohmann::json> Rehearsal::read_back(const ServedFiles& served,
-                                            std::vector<OwedFiles::File> files) const {
-  const Deadline patience = Deadline::after(Nanos(kProcessingMaxNs));
+                                            std::vector<OwedFiles::File> files,
+                                            Nanos wait_max) const {
+  const Deadline patience = Deadline::after(wait_max);
   nlohmann::json bad = nlohmann::json::array();
   while (!files.empty()) {
     Argv paths;
@@ -136,7 +103,9 @@ Result<nlohmann::json> Rehearsal::read_back(const ServedFiles& served,
 }
 
 // Errc::unsupported if the service neither takes a new file nor refuses it.
-Result<bool> Rehearsal::keeps_upload(const ServedFiles& fresh) const {
+Result<bool> Rehearsal::keeps_upload(const ServedFiles& served) const {
+  const ServedFiles fresh{served.host, served.login,
+                          cut_phase::home_of(served).folder + run_folder(run_.id()) + "-after/"};
   const std::string content = "after a power cut in " + run_.id();
   const Deadline patience = Deadline::after(Nanos(kProcessingMaxNs));
   while (true) {
@@ -152,38 +121,36 @@ Result<bool> Rehearsal::keeps_upload(const ServedFiles& fresh) const {
     if (!sleep_until(Deadline::after(cut_phase::kAskAgainAfter), stop_))
       return fail(Errc::cancelled, "stopped");
   }
-  ERNSTFALL_TRY(const nlohmann::json unread, read_back(fresh, {{"new", sha256_hex(content)}}));
+  ERNSTFALL_TRY(const nlohmann::json unread,
+                read_back(fresh, {{"new", sha256_hex(content)}}, Nanos(kProcessingMaxNs)));
   if (!unread.empty() && unread[0][2].is_null())
     return fail_with(Errc::unsupported, Msg::cut_no_answer);
   return unread.empty();
 }
 
-Result<nlohmann::json> Rehearsal::cut_power(const std::stop_token& stop) {
-  stop_ = stop;
-  ERNSTFALL_TRY(const ServedFiles served, served_files());
+// Returns the time until which the copy has to hold all that was acknowledged.
+Result<TimeNs> Rehearsal::take_copy_amid_uploads() const {
+  const auto clients = static_cast<std::size_t>(param("clients").number);
+  const Thread busy(
+      [&](const std::stop_token& taken) { run_.traffic->upload_busily(clients, taken); });
+  const std::chrono::milliseconds longer(random_bits() % cut_phase::kBusyLongerMaxMs);
+  if (!sleep_until(Deadline::after(cut_phase::kBusyMin + longer), stop_))
+    return fail(Errc::cancelled, "stopped");
   // A service may flush just after it answers.
   run_.board->wait_for_acknowledgement(Deadline::after(kAcknowledgementMax), stop_);
   const TimeNs cut_at = run_.clock.now();
   ERNSTFALL_CHECK(on_copy(embedded::copy_sh, {"take_copy"}));
-  ERNSTFALL_CHECK(mount_copy());
-  ERNSTFALL_TRY(const History history, read_history(run_.folder / "history"));
-  std::vector<OwedFiles::File> files = OwedFiles(history, run_.scenario, cut_at).all();
-  if (files.empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
-  files.erase(files.begin(),
-              files.end() - std::min<std::ptrdiff_t>(std::ssize(files), cut_phase::kFilesMax));
-  const std::size_t count = files.size();
-  const TimeNs oldest_at = files.front().acknowledged_at;
+  return cut_at;
+}
 
-  // The run's own folder may be among what is lost.
-  const ServedFiles home{served.host, served.login, served.home() + "/"};
-  const auto started = prepare_service().and_then([&](Nanos) { return start_prepared(home, {}); });
-  if (!started)
-    return fail_with(Errc::refused, Text(Msg::cut_no_start, {inner(message_of(started.error()))}));
-
-  const ServedFiles fresh{served.host, served.login,
-                          home.folder + run_folder(run_.id()) + "-after/"};
-  ERNSTFALL_TRY(nlohmann::json bad, read_back(served, std::move(files)));
-  ERNSTFALL_TRY(const bool takes_uploads, keeps_upload(fresh));
+// Errc::corrupt: the service does not start, or ends while it is asked.
+Result<nlohmann::json> Rehearsal::ask_after_cut(const std::vector<OwedFiles::File>& files) const {
+  ERNSTFALL_TRY(const ServedFiles served, served_files());
+  ERNSTFALL_CHECK(
+      on_copy(embedded::cut_sh,
+              with_more({"start_service"}, start_arguments(cut_phase::home_of(served), {}))));
+  ERNSTFALL_TRY(nlohmann::json bad, read_back(served, files, read_patience_));
+  ERNSTFALL_TRY(const bool takes_uploads, keeps_upload(served));
   // In a real failover it would have reached other machines, so an error then proves nothing.
   const bool has_errors = std::ranges::any_of(bad, [](const nlohmann::json& file) {
     return file[2] == static_cast<int>(LedgerStep::unreadable);
@@ -191,14 +158,72 @@ Result<nlohmann::json> Rehearsal::cut_power(const std::stop_token& stop) {
   if (has_errors || !takes_uploads)
     ERNSTFALL_CHECK(on_copy(embedded::cut_sh, {"needs_no_other_machine"}));
   // Under protocol A the snapshot also holds what a cut would have caught on its way.
-  if (bad.empty() && all_drbd_options(*run_.plan.state.find(primary_)).has("protocol", "A"))
+  if (bad.empty() && takes_uploads &&
+      all_drbd_options(*run_.plan.state.find(primary_)).has("protocol", "A"))
     return fail_with(Errc::unsupported, Msg::cut_protocol_a);
-  run_.progress.note(fmt::format(
-      "{} of {} acknowledged uploads are missing or unusable on the copy", bad.size(), count));
-  return nlohmann::json{{"from_ns", oldest_at},
-                        {"cut_ns", cut_at},
+  run_.progress.note(
+      fmt::format("{} of {} acknowledged uploads are missing or unusable on the copy", bad.size(),
+                  files.size()));
+  return nlohmann::json{{"from_ns", files.front().acknowledged_at},
                         {"bad", std::move(bad)},
                         {"takes_uploads", takes_uploads}};
+}
+
+// Errc::corrupt: the copy does not mount, or the service does not come up on it.
+Result<nlohmann::json> Rehearsal::examine_cut(const std::vector<OwedFiles::File>& files) const {
+  ERNSTFALL_CHECK(mount_copy());
+  ERNSTFALL_CHECK(prepare_service());
+  for (int start = 1;; ++start) {
+    Result<nlohmann::json> found = ask_after_cut(files);
+    if (found || found.error().code != Errc::corrupt || start == cut_phase::kStartsMax)
+      return found;
+  }
+}
+
+// What cannot be read is replaced by the reason, since the copy's end is known without it.
+std::string Rehearsal::evidence(const std::string& function) const {
+  const Result<Argv> lines = on_copy(embedded::cut_sh, {function});
+  std::string text = lines ? join(*lines, "\n") : "unknown: " + to_string(lines.error());
+  for (const std::string& secret : secrets_) text = mask_secret(std::move(text), secret);
+  return text;
+}
+
+Result<CutCopy> Rehearsal::cut_power(TimeNs read_until, CutTally so_far,
+                                     const std::stop_token& stop) {
+  stop_ = stop;
+  if (so_far.uploads_lost > 0) read_patience_ = cut_phase::kPatienceAfterLoss;
+  CutCopy copy;
+  ERNSTFALL_TRY(copy.cut_at, take_copy_amid_uploads());
+  ERNSTFALL_TRY(const History history, read_history(run_.folder / "history"));
+  const OwedFiles owed(history, run_.scenario, copy.cut_at);
+  if (owed.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
+  const auto found = examine_cut(cut_phase::files_to_read(owed.all(), read_until));
+  if (!found && found.error().code != Errc::corrupt) return tl::unexpected(found.error());
+  copy.fields = found ? *found : put_message("no_start", message_of(found.error()), {});
+  copy.fields["cut_ns"] = copy.cut_at;
+  // The search for damaged files is slow on a large volume, so one example of each harm has to do.
+  if (const CutEnd end = cut_end_of(copy.fields); end > CutEnd::unknown && so_far[end] == 0) {
+    copy.log = evidence("whole_log");
+    copy.damaged_files = evidence("damaged_files");
+  }
+  return copy;
+}
+
+Result<std::string> Rehearsal::start_after_flush(const std::string& failed_log,
+                                                 const std::stop_token& stop) {
+  stop_ = stop;
+  ERNSTFALL_TRY(const ServedFiles served, served_files());
+  flush_primary();
+  ERNSTFALL_CHECK(flushed_);
+  ERNSTFALL_CHECK(on_copy(embedded::copy_sh, {"take_copy"}));
+  ERNSTFALL_CHECK(mount_copy());
+  ERNSTFALL_CHECK(prepare_service());
+  ERNSTFALL_CHECK(start_prepared(cut_phase::home_of(served), {}));
+  // A service that ends at its first upload on any copy says nothing about the cut.
+  if (const Result<bool> kept = keeps_upload(served); !kept && kept.error().code == Errc::corrupt)
+    return tl::unexpected(kept.error());
+  const Result<Argv> quoted = on_copy(embedded::cut_sh, {"first_new_error", failed_log});
+  return elide(trim(join(quoted.value_or(Argv()), " ")), kMaxReasonBytes);
 }
 
 }  // namespace ernstfall

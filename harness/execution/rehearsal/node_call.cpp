@@ -8,7 +8,6 @@ namespace {
 
 constexpr int kDefectExitCode = 3;  // copy.sh
 constexpr std::size_t kMaxAnswerBytes = 32U << 20U;
-constexpr std::size_t kMaxReasonBytes = 400;
 
 }  // namespace
 

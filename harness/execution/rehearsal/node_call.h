@@ -10,6 +10,8 @@
 
 namespace ernstfall {
 
+inline constexpr std::size_t kMaxReasonBytes = 400;
+
 // Returns the lines that it printed. Errc::corrupt: it found a defect, which would fail a real
 // failover too. Any other error leaves that open. The arguments may hold secrets.
 using NodeCall = std::function<Result<Argv>(std::string_view script, const Argv& call)>;

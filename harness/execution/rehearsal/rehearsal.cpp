@@ -287,12 +287,15 @@ Result<Nanos> Rehearsal::prepare_service() const {
 }
 
 // The service is up when the user has logged in and read `file`. One without a name is the folder.
+Argv Rehearsal::start_arguments(const ServedFiles& served, const OwedFiles::File& file) const {
+  const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
+  return {std::to_string(limit), param("port").text,        served.host,
+          served.login,          served.folder + file.name, file.sha256};
+}
+
 Result<Argv> Rehearsal::start_prepared(const ServedFiles& served,
                                        const OwedFiles::File& file) const {
-  const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
-  return on_copy(embedded::service_sh,
-                 {"start_service", std::to_string(limit), param("port").text, served.host,
-                  served.login, served.folder + file.name, file.sha256});
+  return on_copy(embedded::service_sh, with_more({"start_service"}, start_arguments(served, file)));
 }
 
 trial::Site Rehearsal::trial_site(const TrialRequest& request, NodeCall copy) {

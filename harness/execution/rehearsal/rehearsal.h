@@ -7,6 +7,7 @@
 #include "harness/execution/rehearsal/pod.h"
 #include "harness/execution/rehearsal/trial/trial.h"
 #include "harness/execution/run/context.h"
+#include "harness/foundation/history/cut_tally.h"
 
 namespace ernstfall {
 
@@ -16,9 +17,18 @@ void record_rehearsal_step(RunContext& run, const std::string& standby, std::str
 // In compare_phase.cpp.
 void compare_standby_disks(RunContext& run, bool every_block);
 
-// In cut_phase.cpp; see Rehearser::cut_power_on_copy().
+// In cut_series.cpp; see Rehearser::cut_power_on_copy().
 Status cut_power_on_standby(RunContext& run, const PlannedStep& before,
                             const std::stop_token& stop);
+
+// One power cut on a copy. The evidence has no secrets, and is empty unless it was collected.
+struct CutCopy {
+  nlohmann::json
+      fields;  // of kinds::kCutOnCopy; "no_start" is yet to be held against a flushed copy
+  TimeNs cut_at = 0;
+  std::string log;
+  std::string damaged_files;
+};
 
 class Rehearsal final : public CopyExamination {
  public:
@@ -30,16 +40,23 @@ class Rehearsal final : public CopyExamination {
   void flush_primary() override;
   void examine_copy(const std::stop_token& stop) override;
   // In place of all that, in cut_phase.cpp. The first says no where a copy would tell nothing, and
-  // the second needs a copy that is prepared. It returns the fields of kinds::kCutOnCopy.
+  // the others need a copy that is prepared.
   Status can_cut_power();
-  Result<nlohmann::json> cut_power(const std::stop_token& stop);
+  // What was acknowledged by `read_until` has been read on an earlier copy.
+  Result<CutCopy> cut_power(TimeNs read_until, CutTally so_far, const std::stop_token& stop);
+  // Returns the first error in `failed_log` that this start has not logged too, if there is one.
+  Result<std::string> start_after_flush(const std::string& failed_log, const std::stop_token& stop);
 
  private:
   Result<Argv> describe_volume() const;
   Result<Argv> mount_copy() const;
-  Result<bool> keeps_upload(const ServedFiles& fresh) const;
-  Result<nlohmann::json> read_back(const ServedFiles& served,
-                                   std::vector<OwedFiles::File> files) const;
+  Result<TimeNs> take_copy_amid_uploads() const;
+  Result<nlohmann::json> examine_cut(const std::vector<OwedFiles::File>& files) const;
+  Result<nlohmann::json> ask_after_cut(const std::vector<OwedFiles::File>& files) const;
+  std::string evidence(const std::string& function) const;
+  Result<bool> keeps_upload(const ServedFiles& served) const;
+  Result<nlohmann::json> read_back(const ServedFiles& served, std::vector<OwedFiles::File> files,
+                                   Nanos wait_max) const;
   Result<ServedFiles> served_files() const;
   NodeCall on(const std::string& node) const;
   Result<Argv> on_copy(std::string_view script, const Argv& call) const;
@@ -54,6 +71,7 @@ class Rehearsal final : public CopyExamination {
   Result<Text> with_image_compared(Result<Text> started) const;
   Text why_no_service() const;
   Result<Nanos> prepare_service() const;
+  Argv start_arguments(const ServedFiles& served, const OwedFiles::File& file) const;
   Result<Argv> start_prepared(const ServedFiles& served, const OwedFiles::File& file) const;
   trial::Site trial_site(const TrialRequest& request, NodeCall copy);
   Status try_upgrade(const TrialRequest& request, const OwedFiles& files);
@@ -77,6 +95,7 @@ class Rehearsal final : public CopyExamination {
   Result<Argv> volume_;  // describe_volume() in replicas.sh
   Result<Argv> flushed_;
   TimeNs flushed_at_ = 0;
+  Nanos read_patience_{kProcessingMaxNs};  // with a file that is still being processed
 };
 
 }  // namespace ernstfall

@@ -77,17 +77,24 @@ listeners() { # PORT, or 0 for those that other machines could reach; or else th
     sub(/^(\*|0\.0\.0\.0)/, "127.0.0.1", $4); sub(/^\[::\]/, "[::1]", $4); print $4 }' | sort -u
 }
 # A service that cannot reach something tends to log its credentials. The harness masks those of a pod.
-quotable() {
+# shellcheck disable=SC2120 # cut.sh passes the argument
+without_secrets() { # [whole]
   cat >"$room/quotable.pl" <<'EOF'
-. ./quotable.pl
+. ../../foundation/node_scripts/quotable.pl
 EOF
-  sed -e '/connect to .*bus\|world-inaccessible/d' -e '2,${/: Failed with result\|ernstfall: rehearsal/d}' -e "s|$root||g" -e "s/$prefix//g" | grep . | head -n 2 | perl "$room/quotable.pl" "$room" | one_line 2
+  perl "$room/quotable.pl" "$room" "$@"
+}
+quotable() {
+  sed -e '/connect to .*bus\|world-inaccessible/d' -e '2,${/: Failed with result\|ernstfall: rehearsal/d}' -e "s|$root||g" -e "s/$prefix//g" | grep . | head -n 2 | without_secrets | one_line 2
+}
+reason_in() { # LOG HARMLESS-LOG [first]
+  cat >"$room/reason.pl" <<'EOF'
+. ../../foundation/node_scripts/reason.pl
+EOF
+  perl "$room/reason.pl" "$@"
 }
 last_words() {
-  cat >"$room/reason.pl" <<'EOF'
-. ./reason.pl
-EOF
-  { perl "$room/reason.pl" "$log" "$room/harmless-log"
+  { reason_in "$log" "$room/harmless-log"
     journalctl -q -o cat -p warning -n 20 -u "$prefix*"; } | quotable
 }
 is_expected() { # STATUS SHA256
@@ -126,6 +133,8 @@ unless_it_called_others() { # defect|no WHY
   touch "$room/harmless-calls" "$room/hosts"
   find_failing_companion
   set -- "$1" "${failing:+$failing; }$2"
+  # After a cut, the harness asks instead whether it starts without them on a flushed copy.
+  [ -z "${is_after_cut:-}" ] || defect "$2"
   others=$(grep -vxFf "$room/harmless-calls" "$room/calls" |
     awk -F '[ :]' 'FILENAME != "-" {ours[$1]; next} !($1 in ours)' "$room/hosts" - |
     head -n 3 | paste -sd ' ')
@@ -150,12 +159,14 @@ pause_after() { # MILLISECONDS that the look took: sets $pause_ms
   sleep "${pause_ms}e-3"
 }
 # Prints what its probes have answered, and then the milliseconds until it served.
+# Called again, it starts what has ended, and goes on waiting for the rest.
 # shellcheck disable=SC2046 # a list of units
 start_service() { # SECONDS, then as for find_endpoint
   read_clock
   seconds=$1 began=$now_ms pause_ms=0 answer=
   shift
   begin_probing
+  systemctl reset-failed $(cat "$room/units") 2>/dev/null # it fails for a unit that is not loaded
   systemctl start --no-block $(cat "$room/units") || no "systemd does not take the unit"
   while read_clock; [ $((now_ms - began)) -lt $((seconds * 1000)) ]; do
     looked=$now_ms

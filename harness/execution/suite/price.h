@@ -15,6 +15,7 @@
 #include "harness/execution/suite/estimate.h"
 #include "harness/foundation/core/json_fwd.h"
 #include "harness/foundation/drbd/resync.h"
+#include "harness/foundation/history/cut_tally.h"
 #include "harness/input/scenario/scenario.h"
 
 namespace ernstfall {
@@ -39,6 +40,7 @@ struct EarlierRuns {
   // The newest run in which the cluster recovered during the fault: its date, and the faults' nodes.
   std::string survived_on = {};
   std::vector<std::string> survived_targets = {};
+  std::vector<CountedCuts> cuts = {};  // on copies, in the runs of the last five weeks
 };
 
 struct Price {

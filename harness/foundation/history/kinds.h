@@ -89,9 +89,10 @@ inline constexpr std::string_view kBoots = "run.boots";
 inline constexpr std::string_view kProtected = "run.protected";
 // Without that, the fault would have discarded the node's unflushed writes: {"node"}
 inline constexpr std::string_view kDiscarded = "run.discarded";
-// A power cut on a copy: {"node","why": it is unknown}, or {"node","from_ns","cut_ns": the writes
-// acknowledged between these were read,"bad": [[source,seq,LedgerStep or null if unread]] for those
-// not found,"takes_uploads"}
+// One power cut on a copy: {"node","cluster_state","earlier": a CutTally of runs on that state} with
+// one of {"why": it is unknown}, {"no_start": why; it did start on a flushed copy}, or
+// {"from_ns","cut_ns": the writes acknowledged between these were read,"bad": [[source,seq,LedgerStep
+// or null if unread]] for those not found,"takes_uploads"}
 inline constexpr std::string_view kCutOnCopy = "run.cut-on-copy";
 // A node went down that the scenario had not asked for, between "after_ns" and now, for real or by an
 // overdue order: {"node","after_ns","what"}

@@ -7,6 +7,8 @@ MESSAGE(glance_no_faults, "no fault was measured", "keine Störung gemessen")
 
 MESSAGE(why_writes_lost, "Acknowledged writes were lost, which rules out `data-ha`.", "Bestätigte Schreibvorgänge gingen verloren; das schließt `data-ha` aus.")
 MESSAGE(why_lost_on_copy, "A power cut on a copy lost acknowledged uploads, which rules out `data-ha`.", "Ein Stromausfall auf einer Kopie kostete bestätigte Uploads; das schließt `data-ha` aus.")
+MESSAGE(why_no_start_on_copy, "After a power cut on a copy the service did not start again, which rules out `data-ha`.", "Nach einem Stromausfall auf einer Kopie startete der Dienst nicht mehr, was `data-ha` ausschließt.")
+MESSAGE(cost_person_repairs, "possibly until a person repairs the service", "womöglich bis ein Mensch den Dienst repariert")
 MESSAGE(why_stays_down, "Without {0}, users are cut off until it is back, which rules out `data-ha`.", "Fällt {0} aus, sind die Benutzer bis zu seiner Rückkehr abgeschnitten; das schließt `data-ha` aus.")
 MESSAGE(why_needs_person, "Without {0}, users are cut off until a person acts, which rules out `ha`.", "Fällt {0} aus, sind die Benutzer abgeschnitten, bis jemand eingreift; das schließt `ha` aus.")
 MESSAGE(why_only_predicted, "Only real faults can confirm a class.", "Bestätigen können eine Einstufung nur echte Störungen.")

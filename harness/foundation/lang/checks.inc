@@ -210,6 +210,8 @@ MESSAGE(check_record_ends, "{0}, but the record ends before the recovery did", "
 MESSAGE(rto_not_stable, "{0} was answered again after at least {1}, but its samples end before that had lasted", "{0} wurde nach mindestens {1} wieder beantwortet, aber die Messung endet, bevor das stabil war")
 MESSAGE(rpo_on_copy, "Users were protected, but on a copy cut off without a flush, {0}", "Die Nutzer waren geschützt, aber auf einer ohne Flush abgeschnittenen Kopie gilt: {0}")
 MESSAGE(rpo_on_copy_none, "on a copy cut off without a flush, {0}", "auf einer ohne Flush abgeschnittenen Kopie gilt: {0}")
+MESSAGE(rpo_on_copies, "Users were protected, but {0}", "Die Nutzer waren geschützt, aber es gilt: {0}")
+MESSAGE(rpo_not_started, "the service did not start on the copy", "der Dienst startete auf der Kopie nicht")
 MESSAGE(rpo_no_copy, "users were protected, and what the fault would have lost without that is unknown: {0}", "die Nutzer waren geschützt, und was die Störung ohne diesen Schutz gekostet hätte, ist unbekannt: {0}")
 MESSAGE(rpo_not_copied, "no copy was made", "es wurde keine Kopie gemacht")
 MESSAGE(rpo_no_uploads, "the service kept no new upload", "der Dienst behielt keinen neuen Upload")

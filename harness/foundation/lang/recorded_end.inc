@@ -58,5 +58,6 @@ MESSAGE(cut_needs_detach, "a copy would need the standby's disk detached", "für
 MESSAGE(cut_several_volumes, "several volumes cannot be copied at the same moment", "mehrere Volumes lassen sich nicht im selben Moment kopieren")
 MESSAGE(cut_btrfs, "a copy of btrfs can be mounted only without its log", "eine Kopie von btrfs lässt sich nur ohne ihr Log einhängen")
 MESSAGE(cut_no_start, "the service did not start on the copy: {0}", "der Dienst startete auf der Kopie nicht: {0}")
+MESSAGE(cut_no_control, "the service started neither after the cut nor on a flushed copy: {0}", "der Dienst startete weder nach dem Stromausfall noch auf einer Kopie mit Flush: {0}")
 MESSAGE(cut_no_answer, "the service on the copy gave no clear answer to a new upload", "der Dienst auf der Kopie gab auf einen neuen Upload keine eindeutige Antwort")
 MESSAGE(cut_protocol_a, "under protocol A, a copy does not show what is lost on its way to the standby", "bei Protokoll A zeigt eine Kopie nicht, was auf dem Weg zum Standby verloren geht")

@@ -31,7 +31,8 @@ ping_seldom() { plant "$standby" 'drbdadm net-options --ping-int=120 r0'; }
 let_the_copy_outlive_a_cut() {
   ping_seldom
   mkdir -p "$work/home/scenarios"
-  sed '/^stop_when:/,/^$/d; s/rate_max: 2Hz/rate: 5Hz/' "$top/scenarios/rehearsal.yaml" \
+  sed -e '/^stop_when:/,/^$/d; s/rate_max: 2Hz/rate: 5Hz/' \
+    -e 's/hold: 15min}/hold: 15min, with: {cuts: 1, clients: 0}}/' "$top/scenarios/rehearsal.yaml" \
     >"$work/home/scenarios/rehearsal.yaml"
 }
 cut_with_the_copy() { # LOG

@@ -255,6 +255,7 @@ void result_fields(JsonFields& fields, const RunReport& report) {
   fields.if_set("product", report.product);
   fields.if_set("trial", report.trial);
   fields.if_set("rehearsals", report.rehearsals);
+  fields.if_set("power_cuts", report.power_cuts);
   fields.if_set("household", report.household);
   fields.if_set("capacity", report.capacity);
   fields.if_set("accepted", report.accepted);

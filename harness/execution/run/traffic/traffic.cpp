@@ -85,6 +85,10 @@ Status Traffic::begin_canary(const LoadSpec& spec, std::size_t index, const std:
   return {};
 }
 
+void Traffic::upload_busily(std::size_t clients, const std::stop_token& stop) {
+  if (!ledgers_.empty()) ledgers_.front()->upload_busily(clients, stop);
+}
+
 void Traffic::stop_load() {
   for (const auto& file : versioned_files_) file->stop();
   for (const auto& ledger : ledgers_) ledger->stop();

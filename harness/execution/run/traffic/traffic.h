@@ -33,6 +33,8 @@ class Traffic {
   static Result<std::unique_ptr<Traffic>> start(const NodeSet& nodes, const Scenario& scenario,
                                                 const std::string& run_id, LiveBoard& board,
                                                 const std::stop_token& stop, const Say& say = {});
+  // See Ledger::upload_busily(); the first ledger does it.
+  void upload_busily(std::size_t clients, const std::stop_token& stop);
   void stop_load();
   // Only those with LoadSpec::spares_service.
   void stop_sparing_loads();

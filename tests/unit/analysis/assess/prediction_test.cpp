@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "harness/analysis/assess/nodes.h"
 #include "reports/render.h"
 #include "tests/mocks/golden.h"
 #include "tests/mocks/synthetic_assessment.h"
@@ -35,6 +36,7 @@ class Predicted : public testing::Test {
     standby.predicted_outage_ms = 12'000;
     cut().seen = LossSeen::on_copy;
     cut().acknowledged = 40;
+    cut().cuts.own.whole = 20;
   }
 
   Cluster& cluster() { return world.cluster(); }
@@ -82,6 +84,7 @@ class Predicted : public testing::Test {
 };
 
 TEST_F(Predicted, IsTheGoldenPage) {
+  cut().cuts.own = {.uploads_lost = 20};
   cut().lost = 9;
   cut().seconds = 4.5;
   const Assessment a = assessed();
@@ -89,6 +92,23 @@ TEST_F(Predicted, IsTheGoldenPage) {
   mocks::expect_golden("assessment/predicted.de.md",
                        render(a, {Format::markdown, Language::german}));
   EXPECT_LT(words_of(page()).size(), 900U);
+}
+
+TEST_F(Predicted, AServiceThatDoesNotStartAfterACutRulesOutDataHaAndLeads) {
+  enter_anywhere();
+  add_manager();
+  standby.verdict = Verdict::fail;
+  cut().cuts.own = {.whole = 13, .does_not_start = 7};
+  EXPECT_EQ(assessed().at_most, ClusterClass::backup_like);
+  EXPECT_EQ(plain_reasons(assessed()).at(0).id, Msg::why_no_start_on_copy);
+  EXPECT_THAT(cost("prod").time.note.english(), HasSubstr("7 of 20 power cuts"));
+  EXPECT_NE(cost("prod").data.basis, Basis::predicted) << "no copy that was read tells the loss";
+}
+
+TEST_F(Predicted, FewCopiesDoNotRuleOutALoss) {
+  EXPECT_EQ(cost("prod").data.basis, Basis::predicted);
+  cut().cuts.own.whole = 19;
+  EXPECT_NE(cost("prod").data.basis, Basis::predicted);
 }
 
 TEST_F(Predicted, TheOnlyWayInRulesOutDataHa) {

@@ -58,7 +58,7 @@ void add_protected_cut(HistoryBuilder& out) {
   add_fault(out, 6);
   out.run_event(8, kinds::kDiscarded, R"({"node":"prod"})");
 }
-// It is taken after the fortieth write.
+// It is taken after the fortieth write, and is the twentieth.
 CheckResult judge_with_copy(const std::map<std::uint64_t, LedgerStep>& bad,
                             bool takes_uploads = true) {
   HistoryBuilder out;
@@ -66,11 +66,9 @@ CheckResult judge_with_copy(const std::map<std::uint64_t, LedgerStep>& bad,
   HistoryBuilder same;
   add_found(same, 1);
   const SourceId source = same.finish().ledger.front().source;
-  nlohmann::json copy{{"node", "mirror"},
-                      {"from_ns", 0},
-                      {"cut_ns", seconds_ns(4.05)},
-                      {"bad", nlohmann::json::array()},
-                      {"takes_uploads", takes_uploads}};
+  nlohmann::json copy{{"node", "mirror"},           {"from_ns", 0},
+                      {"cut_ns", seconds_ns(4.05)}, {"bad", nlohmann::json::array()},
+                      {"earlier", {{"whole", 19}}}, {"takes_uploads", takes_uploads}};
   for (const auto& [seq, step] : bad) copy["bad"].push_back({source, seq, static_cast<int>(step)});
   out.run_event(9, kinds::kCutOnCopy, copy.dump());
   return judge_rpo(out.finish());

@@ -36,6 +36,26 @@ TEST_F(LedgerTest, CleanServiceLosesNothing) {
   EXPECT_EQ(service_.content(path_of(7)), ledger_body(kRunId, kWriter, 7, spec_.size_bytes));
 }
 
+TEST_F(LedgerTest, BusyClientsAreRecordedAndKeepToTheirBytes) {
+  spec_.rate_hz = 0.001;
+  spec_.size_bytes = 256U << 10U;
+  start_ledger();
+  Thread busy([this](const std::stop_token& stop) { ledger_->upload_busily(3, stop); });
+  ASSERT_TRUE(wait_for_acknowledged(8));
+  EXPECT_FALSE(eventually(seconds(1), [this] { return count(LedgerStep::invoked) > 8 + 1; }));
+}
+
+TEST_F(LedgerTest, BusyClientsGiveUpOnAServiceThatFails) {
+  spec_.rate_hz = 0.001;
+  start_ledger();
+  service_.set_gateway(429);
+  ledger_->upload_busily(3, std::stop_token());
+  const std::size_t tried = count(LedgerStep::invoked);
+  EXPECT_GE(tried, 3U);
+  ledger_->upload_busily(3, std::stop_token());
+  EXPECT_EQ(count(LedgerStep::invoked), tried);
+}
+
 TEST_F(LedgerTest, UploadsByTusOnlyWhereTheServiceOffersIt) {
   for (const bool offers_tus : {true, false}) {
     service_.set_offers_tus(offers_tus);

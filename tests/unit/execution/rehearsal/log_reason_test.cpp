@@ -8,19 +8,21 @@
 namespace ernstfall::log_reason_test {
 namespace {
 
-std::string reason_in(const std::string& log, const std::string& while_it_worked = "") {
+std::string reason_in(const std::string& log, const std::string& while_it_worked = "",
+                      const std::string& first = "") {
   const testing_support::TempFolder folder;
   EXPECT_TRUE(write_file_atomic(folder.path() / "log", log));
   EXPECT_TRUE(write_file_atomic(folder.path() / "harmless", while_it_worked));
   ProcessSpec spec;
-  spec.argv = {"perl", "harness/execution/rehearsal/reason.pl", folder.path() / "log",
-               folder.path() / "harmless"};
+  spec.argv = {"perl", "harness/foundation/node_scripts/reason.pl", folder.path() / "log",
+               folder.path() / "harmless", first};
   return run_process(spec, Deadline::after(std::chrono::seconds(60)), {}).value().out;
 }
 
 TEST(LogReason, IsAFatalLineOrTheFirstErrorsOrTheEnd) {
   EXPECT_EQ(reason_in("error: a\npanic: b\nc\n"), "panic: b\n");
   EXPECT_EQ(reason_in("a\nerror: b\ncannot c\nd failed\n"), "error: b\ncannot c\n");
+  EXPECT_EQ(reason_in("12:01 panic: b\n12:02 panic: b\n"), "12:01 panic: b\n");
   EXPECT_EQ(reason_in("a\nb\n\nc"), "b\nc\n");
 }
 
@@ -28,6 +30,12 @@ TEST(LogReason, IsNothingThatTheWorkingVersionLoggedToo) {
   EXPECT_EQ(reason_in("12:07 error: no mail for 4fe2\n12:08 unknown setting\n",
                       "11:59 error: no mail for a71c\n"),
             "12:08 unknown setting\n");
+}
+
+TEST(LogReason, AfterACutIsTheFirstNewError) {
+  const std::string log = "error: no mail\nerror: bad state\npanic: nil\n";
+  EXPECT_EQ(reason_in(log, "error: no mail\n", "first"), "error: bad state\n");
+  EXPECT_EQ(reason_in("a\n{\"level\":\"warn\",\"message\":\"index errored\"}\n", "", "first"), "");
 }
 
 TEST(LogReason, IsThePlainEndOfAJsonLog) {

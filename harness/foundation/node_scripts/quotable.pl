@@ -1,7 +1,9 @@
 #!/usr/bin/perl
-# quotable ROOM: passes on a few lines of a service's log, without secrets. With ROOM/hide-names, also without users' file names.
+# quotable ROOM [whole]: passes on a few lines of a service's log as one, without secrets. With
+# ROOM/hide-names, also without users' file names. With `whole`, the lines keep their form.
+# The service's variables come from ROOM/environment or from $ERNSTFALL_ENVIRONMENT, one a line.
 use strict;
-my $room = shift;
+my ($room, $is_whole) = @ARGV;
 
 sub each_line {
   my ($path, $take) = @_;
@@ -10,11 +12,15 @@ sub each_line {
 }
 
 # Of a line in JSON, the rest is bookkeeping that would crowd out the reason.
-my $text = join '', map { /^\{/ ? (join(': ', /"(?:message|msg|error|err)":\s*"((?:[^"\\]|\\.)*)"/g) || $_) . "\n" : $_ } <STDIN>;
+my $text = join '', map { !$is_whole && /^\{/ ? (join(': ', /"(?:message|msg|error|err)":\s*"((?:[^"\\]|\\.)*)"/g) || $_) . "\n" : $_ } <STDIN>;
 $text =~ s/\e\[[0-9;]*m//g;
 
 my @secrets;
-each_line("$room/environment", sub { push @secrets, $_[0] =~ /=["']?([^\/"'].{3,}?)["']?\s*$/ });
+my $take_value = sub { push @secrets, $_[0] =~ /=["']?([^\/"'].{3,}?)["']?\s*$/ };
+each_line("$room/environment", $take_value);
+$take_value->($_) for split /\n/, $ENV{ERNSTFALL_ENVIRONMENT} // '';
+# Masking a log level or a switch would only garble the log.
+@secrets = grep { !/^(?:true|false|trace|debug|info|warn|warning|error)$/i } @secrets;
 $text =~ s{://[^/\s]*@}{://***@}g;
 $text =~ s/\Q$_\E/***/g for sort { length $b <=> length $a } @secrets;
 $text =~ s/((?:password|secret|token|_key)["']?[ ]*[:=][ ]*)\S+/$1***/gi;
@@ -29,4 +35,4 @@ if (-e "$room/hide-names") {
   }) for grep { /^stock-/ } readdir $folder;
   $text =~ s/(?<!\w)\Q$_\E(?!\w)/***/g for sort { length $b <=> length $a } keys %names;
 }
-print join(' | ', grep { /\S/ } split /\n/, $text), "\n";
+print join($is_whole ? "\n" : ' | ', grep { /\S/ } split /\n/, $text), "\n";
