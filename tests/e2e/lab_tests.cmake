@@ -29,6 +29,7 @@ lab_test(rehearsal 200 rehearsal ${two_machines} healthy missing_configuration c
 lab_test(trial 220 trial ${two_machines} units does_not_start no_way_back loses_files migrates_in_background)
 lab_test(own_cluster 120 own_cluster)
 lab_test(protection 150 protection short_cut skipped_flush)
+lab_test(power_cuts 150 power_cuts breaks_on_one_in_four keeps_dying)
 
 set(tier release)
 lab_test(owner 320 owner LOAD machine
@@ -46,6 +47,9 @@ set(protection_code harness/execution/run/protection/ harness/execution/faults/n
                     harness/execution/rehearsal/cut tests/e2e/protection)
 lab_test(protection_whole 700 protection answers_pass disk_on_network without_protection attended
          "copy_loses some" copy_is_busy COVERS ${protection_code})
+lab_test(power_cuts_whole 700 power_cuts breaks_on_one_in_four stays_broken starts_slowly
+         needs_other_machines is_sound
+         COVERS harness/execution/rehearsal/cut harness/foundation/history/cut_tally)
 lab_test(protection_mishaps 1200 protection stop_after_order "late_order 75" standby_away failure_in_rehearsal
          COVERS harness/execution/run/recovery/order_watch harness/execution/run/recovery/service_care tests/e2e/protection/)
 lab_test(protection_busy 900 protection beside_database beside_backup beside_endless_import slow_link_and_cut

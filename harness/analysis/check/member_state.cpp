@@ -1,6 +1,7 @@
 // member_state: a member's DRBD, volume and service, from what its node and Kubernetes said.
 #include <algorithm>
 
+#include "harness/analysis/check/dying_service.h"
 #include "harness/analysis/check/outage_state.h"
 #include "harness/execution/facts/containers.h"
 #include "harness/foundation/core/lists.h"
@@ -275,6 +276,7 @@ void add_member(const ClusterFacts& facts, const std::string& node, outage::Stat
     add_pods(facts, host, member, unread);
   else if (host != nullptr)
     add_parts(cluster, *host, member, unread);
+  member.dying = dying_part_of(facts, node, unread.details);
   // DRBD 8.4 has no `secondary --force`.
   member.can_be_demoted =
       !first.is_version_8() ||

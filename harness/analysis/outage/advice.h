@@ -40,6 +40,7 @@ enum class Case : std::uint8_t {
   out_of_sight,
   new_address,
   held_open,
+  service_dies,
   unexplained
 };
 inline constexpr std::size_t kCases = static_cast<std::size_t>(Case::unexplained) + 1;
@@ -53,7 +54,7 @@ constexpr auto enum_names(Case) {
                     "service-stopped",  "pod-not-ready", "pods-stranded",
                     "wrong-backend",    "maintenance",   "certificate-expired",
                     "out-of-sight",     "new-address",   "held-open",
-                    "unexplained"};
+                    "service-dies",     "unexplained"};
 }
 static_assert(enum_names(Case{}).size() == kCases);
 
@@ -96,18 +97,21 @@ enum class Act : std::uint8_t {
   show_pods,
   replace_pods,
   send_users,
+  show_log,
+  move_aside,
   restart_service
 };
 inline constexpr std::size_t kActs = static_cast<std::size_t>(Act::restart_service) + 1;
 constexpr auto enum_names(Act) {
-  return std::array{"reach-node",   "repair-link",   "free-space",       "close-device",
-                    "start-node",   "switch-off",    "show-drbd",        "bring-up",
-                    "restart-drbd", "attach",        "use-new-disk",     "connect",
-                    "disconnect",   "discard",       "resume",           "end-boot-wait",
-                    "outdate",      "force",         "drop-quorum",      "restore-quorum",
-                    "release",      "serve",         "open-for-reading", "close-after-reading",
-                    "remount",      "repair-volume", "start-kubelet",    "start-parts",
-                    "show-pods",    "replace-pods",  "send-users",       "restart-service"};
+  return std::array{"reach-node",   "repair-link",    "free-space",       "close-device",
+                    "start-node",   "switch-off",     "show-drbd",        "bring-up",
+                    "restart-drbd", "attach",         "use-new-disk",     "connect",
+                    "disconnect",   "discard",        "resume",           "end-boot-wait",
+                    "outdate",      "force",          "drop-quorum",      "restore-quorum",
+                    "release",      "serve",          "open-for-reading", "close-after-reading",
+                    "remount",      "repair-volume",  "start-kubelet",    "start-parts",
+                    "show-pods",    "replace-pods",   "send-users",       "show-log",
+                    "move-aside",   "restart-service"};
 }
 static_assert(enum_names(Act{}).size() == kActs);
 

@@ -85,11 +85,31 @@ class HopWalk {
     return found(Case::full, Msg::now_disk_pressure, {node_});
   }
 
+  bool service_keeps_dying(const DyingPart& part) {
+    const CountValue restarts{static_cast<std::uint64_t>(part.restarts)};
+    found(Case::service_dies, Msg::now_dying, {part.name, node_, restarts});
+    if (!part.why.empty()) advice_.reasons.push_back({Msg::now_dying_because, {part.why}});
+    offer(Msg::now_do_show_log, Act::show_log);
+    if (!part.damaged_files.empty()) {
+      advice_.reasons.push_back({Msg::now_zeroed_state, {CountValue{part.damaged_files.size()}}});
+      advice_.options.push_back({{Msg::now_do_move_aside, {node_}},
+                                 {{Act::move_aside, node_}, {Act::restart_service, node_}}});
+    } else if (!primary_.stopped_parts.empty()) {
+      // systemd gives up after a few tries, and the cause may be gone by now.
+      offer(Msg::now_do_serve, Act::start_parts);
+    } else {
+      offer(Msg::now_do_restart_if, Act::restart_service);
+    }
+    return true;
+  }
+
   bool service_is_broken() {
     if (state_.service_is_off_volume) {
       offer(Msg::now_do_restart, Act::restart_service);
       return found(Case::service_stopped, Msg::now_off_volume, {node_});
     }
+    if (primary_.dying && !is_half_moved() && !primary_.waits_at_boot)
+      return service_keeps_dying(*primary_.dying);
     if (primary_.service == Service::starting) {
       offer(Msg::now_do_show_pods, Act::show_pods);
       offer(Msg::now_do_restart_if, Act::serve);

@@ -47,6 +47,10 @@ class ServiceCommands {
         return tell_parts("start", member_.stopped_parts);
       case Act::show_pods:
         return on_pods("describe");
+      case Act::show_log:
+        return show_log(member_.dying.value_or(DyingPart()).name);
+      case Act::move_aside:
+        return move_aside(member_.dying.value_or(DyingPart()).damaged_files);
       case Act::restart_service:
         return restart();
       default:
@@ -216,6 +220,25 @@ class ServiceCommands {
     if (cluster_.serves_from_pods()) return script_.add_on_control(restart_service(cluster_));
     if (!member_.manager.empty() && member_.manager != kReactor) return ask_manager();
     tell_parts("restart", all_parts());
+  }
+
+  void show_log(const std::string& part) {
+    if (cluster_.serves_from_pods()) {
+      const Argv names = split(part, '/');
+      script_.kubectl({"logs", "--previous", "--tail=100", "--namespace",
+                       cluster_.service->pods->name_space, names.front(), "--container",
+                       names.back()});
+    } else if (cluster_.serves_from_containers()) {
+      here({cluster_.service->containers->engine, "logs", "--tail=100", part});
+    } else {
+      here({"journalctl", "--no-pager", "--lines=100", "--unit", part});
+    }
+  }
+
+  // A file that an earlier outage has moved aside is kept too.
+  void move_aside(const Argv& files) {
+    for (const std::string& file : files)
+      here({"mv", "--backup=numbered", file, file + ".damaged"});
   }
 
   void remount(const std::string& mode) {

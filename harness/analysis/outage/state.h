@@ -62,6 +62,14 @@ struct Link {
   std::optional<std::int64_t> lost_s = {};           // when it last saw the peer's copy as current
 };
 
+// A unit, container or pod's container that ends again and again.
+struct DyingPart {
+  std::string name;
+  std::int64_t restarts = 0;
+  std::string why = {};     // without secrets; empty: not known
+  Argv damaged_files = {};  // which are known to keep the service from starting
+};
+
 struct Member {
   std::string node;
   bool has_copy = true;  // false: a tiebreaker
@@ -85,6 +93,7 @@ struct Member {
   Volume volume = Volume::unknown;
   Service service = Service::unknown;
   Argv stopped_parts = {};  // units or containers
+  std::optional<DyingPart> dying = {};
   Kubelet kubelet = Kubelet::fine;
   std::optional<bool> is_reached_by_entry = {};
 

@@ -10,8 +10,9 @@ namespace {
 
 // The advice has found the cause. Elsewhere its options are only things to try.
 constexpr std::array kExplainedCases{
-    Case::drbd_down,     Case::disconnected,  Case::no_primary,      Case::not_mounted,
-    Case::wrong_backend, Case::pods_stranded, Case::kubelet_stopped, Case::service_stopped};
+    Case::drbd_down,       Case::disconnected,    Case::no_primary,
+    Case::not_mounted,     Case::wrong_backend,   Case::pods_stranded,
+    Case::kubelet_stopped, Case::service_stopped, Case::service_dies};
 constexpr std::array kPreparingActs{Act::bring_up, Act::connect, Act::end_boot_wait, Act::outdate};
 constexpr std::array kStartingActs{Act::serve, Act::start_parts, Act::start_kubelet,
                                    Act::replace_pods};

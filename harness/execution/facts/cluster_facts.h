@@ -87,6 +87,7 @@ struct ClusterFacts {
   std::vector<K8sFacts> k8s = {};            // from each node that may have a key for the API
   std::optional<ServiceFacts> service = {};  // as seen from this machine
   NodeFacts entry = {};                      // entry.sh, on the separate_entry_point()
+  NodeFacts dying = {};                      // dying.sh, on the Primary while the service fails
   SecondLook second_look = {};               // empty unless the service or a node failed from here
   std::vector<NodeSight> provider_sights = {};  // likewise, of the login provider
   UpgradeTarget target = {};

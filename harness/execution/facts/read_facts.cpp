@@ -58,6 +58,7 @@ class Reader {
       facts_.k8s = in_parallel(said, [this](const NodeFacts& one) { return follow_path(one); });
     }
     ask_from_nodes();
+    ask_why_service_fails();
     if (wanted.verified_steps)
       in_parallel(facts_.nodes, [this](NodeFacts& host) { verify_steps(host); });
     return facts_;
@@ -193,6 +194,19 @@ class Reader {
     needs.timeout = timeout;
     facts_.second_look = take_second_look(nodes_, here, needs, false, silent, stop_);
     if (is_in_doubt && !facts_.second_look.served_nodes().empty()) ask_service(needs.timeout);
+  }
+
+  void ask_why_service_fails() {
+    const std::string primary = facts_.primary();
+    if (primary.empty() || !facts_.service || !facts_.service->sight().is_in_doubt()) return;
+    const ServiceConfig& service = cluster_.service.value();
+    const std::string& volume = cluster_.drbd.value().mount;
+    const Argv args =
+        cluster_.serves_from_pods() ? Argv{"pods", volume}
+        : cluster_.serves_from_containers()
+            ? with_more({service.containers->engine, volume}, service.containers->names)
+            : with_more({"systemd", volume}, service.units);
+    facts_.dying = ask(primary, embedded::dying_sh, args, Deadline::after(kAskInOutageMax));
   }
 
   void ask_entry() {

@@ -70,6 +70,7 @@ show_properties() { # -p PROPERTY [--value] [--] UNIT...
 
 answer_systemctl() {
   case $* in
+    'show -p NRestarts,'*) printf '%s\n' NRestarts=3 ActiveState=activating ;;
     show*) shift; show_properties "$@" ;;
     *is-active*)
       state=$(state_of "$(last_of "$@")")

@@ -1,0 +1,63 @@
+// dying_service_test: a service that keeps ending is named, with its reason and the way out.
+#include "harness/analysis/check/dying_service.h"
+
+#include <gmock/gmock.h>
+
+#include "harness/analysis/check/outage_state.h"
+#include "harness/analysis/outage/unattended.h"
+#include "harness/input/cluster/command_line.h"
+#include "tests/unit/analysis/check/lint_worlds.h"
+
+namespace ernstfall::dying_service_test {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+Situation outage_with(const std::string& told) {
+  testing_support::LintWorld world("home");
+  world.cluster().service.emplace().url = "https://cloud.example/";
+  world.cluster().service->units = {"cloud.service"};
+  world.service().page = 503;
+  ClusterFacts facts = world.facts();
+  facts.dying = NodeFacts("prod", told + "== end\n");
+  return situation_of(facts);
+}
+
+Argv commands_of(const Situation& seen) {
+  Argv lines;
+  for (const Procedure& procedure : seen.procedures)
+    for (const OperatorStep& step : procedure.steps) lines.push_back(as_typed(step.run));
+  return lines;
+}
+
+TEST(DyingService, IsNamedWithItsLastWords) {
+  const Situation seen =
+      outage_with("== restarts\ncloud.service 11\n== last-words-cloud.service\npanic: no {0}\n");
+  EXPECT_EQ(seen.advice.which, outage::Case::service_dies);
+  EXPECT_EQ(sentences(seen.advice.reasons).english(),
+            "cloud.service keeps ending on prod, and has been restarted 11 times. "
+            "It ended with \"panic: no {0}\".");
+}
+
+TEST(DyingService, IsNotOneThatWasRestartedOnce) {
+  EXPECT_EQ(outage_with("== restarts\ncloud.service 1\n").advice.which, outage::Case::unexplained);
+}
+
+TEST(DyingService, SaysWhatTheNodeCouldNotTell) {
+  const Situation seen = outage_with("!! restarts systemctl is not there\n");
+  EXPECT_THAT(sentences(seen.advice.reasons).english(), HasSubstr("systemctl is not there"));
+}
+
+TEST(DyingService, HasItsDamagedFilesMovedAsideOnlyByAPerson) {
+  const Situation seen =
+      outage_with("== restarts\ncloud.service 11\n== damaged-files\n/srv/a b/o.dat\n");
+  EXPECT_THAT(commands_of(seen),
+              ElementsAre("journalctl --no-pager --lines=100 --unit cloud.service",
+                          "mv --backup=numbered '/srv/a b/o.dat' '/srv/a b/o.dat.damaged'",
+                          "systemctl restart cloud.service"));
+  EXPECT_EQ(outage::unattended_option(seen.advice), nullptr);
+}
+
+}  // namespace
+}  // namespace ernstfall::dying_service_test
