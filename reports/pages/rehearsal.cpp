@@ -88,7 +88,8 @@ void add_caveats(Finding& finding, const std::vector<Text>& caveats) {
   Text all;
   for (const Text& caveat : caveats) {
     all = clauses(all, caveat);
-    const bool is_warning = caveat.id == Msg::gate_needs_backup || caveat.id == Msg::gate_violated;
+    const bool is_warning = caveat.id == Msg::gate_needs_backup ||
+                            caveat.id == Msg::gate_fails_cuts || caveat.id == Msg::gate_violated;
     if (is_warning && finding.tone == Tone::good) finding.tone = Tone::between;
   }
   finding.word = with_note(finding.word, all);

@@ -11,7 +11,7 @@ set -uo pipefail
 
 node() { "$program" lab ssh "$1" --lab "$lab" -- sh -ec "$2"; }
 trial() { # EXIT-CODE OPTION...
-  dead_man=60s begin_harness try-upgrade "${@:2}"
+  dead_man=60s begin_harness try-upgrade --cuts "${cuts:-1}" "${@:2}"
   ends_unnoticed "$1"
 }
 trial_has() { check "$1" json_has "$result" ".trial | $1" .trial; }

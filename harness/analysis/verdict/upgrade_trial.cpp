@@ -3,6 +3,7 @@
 
 #include "harness/execution/faults/fault.h"
 #include "harness/foundation/core/json_fields.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/input/cluster/cluster.h"
 
@@ -60,6 +61,16 @@ void go_ahead(TrialResult& result, const nlohmann::json& steps) {
   result.migration_ms = took_ms("migration");
   result.rollback =
       result.steps.emplace_back(rehearsal_step("rollback", json_at(steps, {"rollback"}))).verdict;
+  // A trial of release 2.0.0 has no such step, and neither has one that was stopped before it.
+  const RehearsalResult::Step cuts = rehearsal_step("cuts", json_at(steps, {"cuts"}));
+  if (steps.contains("cuts")) result.power_cuts = result.steps.emplace_back(cuts).verdict;
+  // The upgrade is not to blame for what the running version does too.
+  if (cuts.verdict == Verdict::fail && json_at(steps, {"cuts", "old_fails"}) != true) {
+    result.verdict = Verdict::fail;
+    result.summary = {Msg::try_bad_cuts, {inner(cuts.what)}};
+    result.downtime_ms.reset();
+    return;
+  }
   result.summary = passed_trial_text(result, {Msg::try_downtime, {DurationValue{downtime_ms}}});
   if (!result.all_users) result.notes.emplace_back(Msg::try_only_test_user);
   result.notes.emplace_back(Msg::try_limits);
@@ -101,8 +112,7 @@ TrialResult judge_trial(const History& history, const RunFacts& facts, const Fau
     return param_of(*find_fault(step.fault), step, name).value_or(ParamValue()).text;
   };
   const bool was_stopped = facts.aborted && !steps.contains(result.steps.back().name);
-  const bool has_limits =
-      result.steps.back().name != "ahead" && result.steps.back().name != "fetch";
+  const bool has_limits = !contains(Argv{"ahead", "fetch", "cuts"}, result.steps.back().name);
   if (result.steps.back().verdict == Verdict::unknown && !was_stopped && has_limits)
     result.notes.push_back(
         {Msg::try_settings, {setting("room"), result.node, setting("start_max")}});
@@ -118,6 +128,7 @@ Text passed_trial_text(const TrialResult& trial, const Text& downtime) {
   all.emplace_back(trial.rollback == Verdict::pass   ? Msg::try_way_back
                    : trial.rollback == Verdict::fail ? Msg::try_no_way_back
                                                      : Msg::try_way_back_open);
+  if (trial.power_cuts == Verdict::fail) all.emplace_back(Msg::try_both_fail_cuts);
   if (!trial.not_tried.empty()) all.push_back({Msg::try_not_tried, {join(trial.not_tried, ", ")}});
   return sentences(all);
 }
@@ -126,6 +137,8 @@ std::vector<Text> trial_caveats(const TrialResult& trial) {
   std::vector<Text> caveats;
   if (trial.verdict != Verdict::pass) return caveats;
   if (trial.rollback != Verdict::pass) caveats.emplace_back(Msg::gate_needs_backup);
+  if (trial.power_cuts == Verdict::fail) caveats.emplace_back(Msg::gate_fails_cuts);
+  if (trial.power_cuts == Verdict::unknown) caveats.emplace_back(Msg::gate_no_cuts);
   if (!trial.all_users) caveats.emplace_back(Msg::gate_one_user);
   return caveats;
 }

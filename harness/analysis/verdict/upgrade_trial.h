@@ -16,6 +16,7 @@ struct TrialResult {
   std::optional<double> downtime_ms;         // only if it may go ahead
   std::optional<double> migration_ms;        // after the start
   Verdict rollback = Verdict::unknown;
+  std::optional<Verdict> power_cuts;  // none: the trial did not come to them
   bool all_users = false;
   std::map<std::string, std::int64_t> counts;  // of files, users and losses
   std::vector<std::string> not_tried;          // fields of the new pod

@@ -43,7 +43,7 @@ constexpr auto kValueNames = std::to_array<ValueName>({
     {"SIZE", "--room"},
     {"DATE", "--until"},
     {"SLOWDOWN", "--tolerance --rule-out"},
-    {"NUMBER", "--repeat --seed --lost-tolerance --time-scale"},
+    {"NUMBER", "--cuts --repeat --seed --lost-tolerance --time-scale"},
     {"TOPOLOGY", "--topology"},
     {"TITLE", "--title"},
     {"REASON", "--reason"},

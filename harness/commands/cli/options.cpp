@@ -106,6 +106,8 @@ void add_upgrade_options(CLI::App& command, UpgradeOptions& upgrade) {
       ->default_str("30min");
   command.add_option("--start-max", upgrade.start_max, "time limit for a start")
       ->default_str("5min");
+  command.add_option("--cuts", upgrade.cuts, "power cuts that the new version has to survive")
+      ->default_str("20");
   command.add_option("--room", upgrade.room, "memory for changes to the copy")->default_str("1GiB");
   command.add_flag("--all-users", upgrade.all_users,
                    "log in to the copy as every OpenCloud user, and compare their files");

@@ -85,6 +85,7 @@ Result<Scenario> trial_scenario(const Cluster& cluster, const UpgradeOptions& up
     ERNSTFALL_CHECK(set_trial_limit(step, "start_max", "", "5min"));
   ERNSTFALL_CHECK(set_trial_limit(step, "start_max", "--start-max", upgrade.start_max));
   ERNSTFALL_CHECK(set_trial_limit(step, "room", "--room", upgrade.room));
+  ERNSTFALL_CHECK(set_trial_limit(step, "cuts", "--cuts", upgrade.cuts));
   ERNSTFALL_CHECK(check_scenario(scenario, &cluster));
   return scenario;
 }

@@ -6,8 +6,9 @@
 namespace ernstfall {
 
 struct UpgradeOptions : TrialRequest {
-  std::string room;  // empty, like the next: as in the rehearsal's scenario
+  std::string room;  // empty, like the next two: as in the rehearsal's scenario
   std::string start_max;
+  std::string cuts;
 
   bool is_given() const {
     return names_version() || all_users || !before_start.empty() || !after_start.empty();

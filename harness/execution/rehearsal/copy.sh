@@ -29,6 +29,7 @@ method() { if [ -e "$keep/detached" ]; then say detached; else say swapped; fi; 
 find_file_system() { # sets $volume
   volume=$copy
   [ ! -e "$copy-open" ] || volume=$copy-open
+  [ ! -e "$copy-slow" ] || volume=$copy-slow
   [ -b "$volume" ] || no "$volume is gone"
 }
 crypttab_key() {

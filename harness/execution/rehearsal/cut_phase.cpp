@@ -1,6 +1,7 @@
 // cut_phase: a power cut without an outage. A snapshot of the standby, taken without a flush, is a
 // state that a cut of the Primary could leave. The service starts on it, and the ledger is read back.
 #include "embedded/rehearsal.h"
+#include "harness/execution/rehearsal/cut_timing.h"
 #include "harness/execution/rehearsal/rehearsal.h"
 #include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/lists.h"
@@ -14,12 +15,8 @@ namespace {
 // Older files were flushed long ago, and the result has to fit into one event.
 constexpr std::size_t kFilesMax = 2000;
 constexpr std::size_t kFilesMin = 10;
-// A start after a crash may need a second try, or more time than a clean one.
-constexpr int kStartsMax = 3;
 // Once a copy has proven a loss, later ones only add to its share, which is not worth a minute each.
 constexpr Nanos kPatienceAfterLoss = std::chrono::seconds(9);
-constexpr Nanos kBusyMin = std::chrono::seconds(2);
-constexpr std::uint32_t kBusyLongerMaxMs = 3000;
 constexpr Nanos kAskAgainAfter = std::chrono::seconds(3);
 
 // A proxy sends the others while the service is away or busy.
@@ -133,8 +130,7 @@ Result<TimeNs> Rehearsal::take_copy_amid_uploads() const {
   const auto clients = static_cast<std::size_t>(param("clients").number);
   const Thread busy(
       [&](const std::stop_token& taken) { run_.traffic->upload_busily(clients, taken); });
-  const std::chrono::milliseconds longer(random_bits() % cut_phase::kBusyLongerMaxMs);
-  if (!sleep_until(Deadline::after(cut_phase::kBusyMin + longer), stop_))
+  if (!sleep_until(Deadline::after(time_until_cut()), stop_))
     return fail(Errc::cancelled, "stopped");
   // A service may flush just after it answers.
   run_.board->wait_for_acknowledgement(Deadline::after(kAcknowledgementMax), stop_);
@@ -175,8 +171,7 @@ Result<nlohmann::json> Rehearsal::examine_cut(const std::vector<OwedFiles::File>
   ERNSTFALL_CHECK(prepare_service());
   for (int start = 1;; ++start) {
     Result<nlohmann::json> found = ask_after_cut(files);
-    if (found || found.error().code != Errc::corrupt || start == cut_phase::kStartsMax)
-      return found;
+    if (found || found.error().code != Errc::corrupt || start == kStartsAfterCut) return found;
   }
 }
 

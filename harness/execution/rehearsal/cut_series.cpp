@@ -36,13 +36,6 @@ std::string cluster_state_of(const RunContext& run) {
   return sha256_hex(state).substr(0, 16);
 }
 
-CutTally earlier_cuts(const RunContext& run, const std::string& cluster_state) {
-  CutTally all;
-  for (const CountedCuts& cuts : run.options.earlier.cuts)
-    if (cuts.cluster_state == cluster_state) all = all + cuts.own;
-  return all;
-}
-
 class Series {
  public:
   Series(RunContext& run, FaultStep step, CutGoal::Asks asks, std::stop_token stop)
@@ -150,7 +143,7 @@ class Series {
   const CutGoal::Asks asks_;
   const std::stop_token stop_;
   const std::string cluster_state_ = cluster_state_of(run_);
-  const CutTally earlier_ = earlier_cuts(run_, cluster_state_);
+  const CutTally earlier_ = earlier_cuts(run_);
   CutTally own_;
   TimeNs read_until_ = 0;  // what was acknowledged until then has been read on a copy
   Status removed_;
@@ -158,6 +151,14 @@ class Series {
 
 }  // namespace
 }  // namespace cut_series
+
+CutTally earlier_cuts(const RunContext& run) {
+  const std::string cluster_state = cut_series::cluster_state_of(run);
+  CutTally all;
+  for (const CountedCuts& cuts : run.options.earlier.cuts)
+    if (cuts.cluster_state == cluster_state) all = all + cuts.own;
+  return all;
+}
 
 Status cut_power_on_standby(RunContext& run, const PlannedStep& before,
                             const std::stop_token& stop) {

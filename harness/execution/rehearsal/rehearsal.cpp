@@ -323,6 +323,11 @@ Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& file
   trial::Site site = trial_site(request, std::bind_front(&Rehearsal::on_copy, this));
   ERNSTFALL_TRY(site.served, served_files());
   site.start = [&] { return start_prepared(site.served, files.all().front()); };
+  site.file_system = volume_->front();
+  site.cuts = static_cast<std::uint64_t>(param("cuts").number);
+  site.cuts_of_old = earlier_cuts(run_);
+  if (site.file_system == "btrfs") site.why_no_cuts = Msg::cut_btrfs;
+  if (!companions_.empty()) site.why_no_cuts = Msg::try_cuts_companions;
   ERNSTFALL_CHECK(start_others());
   trial::try_upgrade(site);
   return {};

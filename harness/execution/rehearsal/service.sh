@@ -49,6 +49,7 @@ EOF
   find "$root/run" -maxdepth 3 -name '*.pid' -delete
   set -- "$root$(readlink -m "$1")"
   mkdir -p "$1" && mount --bind "$room/copy" "$1" || no "the copy cannot be put in place"
+  say "$1" >"$room/volume-place"
 }
 
 write_unit() { # NAME AFTER; its own settings come from stdin

@@ -31,6 +31,7 @@ Text rehearsal_step_title(std::string_view name) {
       {"contents", Msg::try_step_contents},
       {"upload", Msg::try_step_upload},
       {"rollback", Msg::try_step_rollback},
+      {"cuts", Msg::try_step_cuts},
   });
   for (const auto& [step, title] : kTitles)
     if (step == name) return title;

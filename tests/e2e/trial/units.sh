@@ -16,6 +16,11 @@ does_not_start() {
 no_way_back() {
   version 0 one-way --before-start 'sleep 2; touch /srv/cloud/prepared' --after-start 'test -e /srv/cloud/format-2'
   trial_has '.rollback == "fail" and (.steps.rollback.what | test("format 2")) and .downtime_ms > 2000 and (.steps.stop.what | test("^ended"))'
+  trial_has '.steps.cuts.verdict == "pass"'
+}
+breaks_after_a_cut() {
+  cuts=5 version 1 fragile
+  says 'does not survive a power cut: .* after 1 of 2 power cuts .fatal: the note is lost'
 }
 loses_files() {
   version 1 loses

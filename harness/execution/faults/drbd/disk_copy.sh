@@ -122,7 +122,7 @@ remove_device() { # NAME
 our_loops() { grep -ls "^$room/" /sys/block/loop*/loop/backing_file | cut -d / -f 4; }
 remove_copy() {
   local name
-  for name in "$mark-open" "$mark"; do
+  for name in "$mark-slow" "$mark-open" "$mark"; do
     [ ! -b "/dev/mapper/$name" ] || btrfs device scan --forget "/dev/mapper/$name" >/dev/null 2>&1
     # Whoever still holds it gets errors from now on, and no longer holds the real disk.
     remove_device "$name" || DM_DISABLE_UDEV=1 dm wipe_table --noflush --nolockfs "$name"

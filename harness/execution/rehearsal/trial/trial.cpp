@@ -3,6 +3,7 @@
 #include "harness/execution/rehearsal/trial/trial.h"
 
 #include "embedded/rehearsal.h"
+#include "harness/execution/rehearsal/trial/cuts.h"
 #include "harness/execution/rehearsal/trial/inventory.h"
 #include "harness/execution/rehearsal/trial/versions.h"
 #include "harness/foundation/core/lists.h"
@@ -23,18 +24,24 @@ class Trial {
 
   void go() {
     const std::initializer_list<std::pair<const char*, Result<Text> (Trial::*)()>> steps{
-        {"fetch", &Trial::fetch},          {"old", &Trial::start_old},
-        {"stock", &Trial::take_inventory}, {"stop", &Trial::stop_old},
-        {"prepare", &Trial::prepare},      {"new", &Trial::start_new},
-        {"migration", &Trial::migrate},    {"contents", &Trial::compare},
-        {"upload", &Trial::upload},        {"rollback", &Trial::roll_back}};
+        {"fetch", &Trial::fetch},
+        {"old", &Trial::start_old},
+        {"stock", &Trial::take_inventory},
+        {"stop", &Trial::stop_old},
+        {"prepare", &Trial::prepare},
+        {"new", &Trial::start_new},
+        {"migration", &Trial::migrate},
+        {"contents", &Trial::compare},
+        {"upload", &Trial::upload},
+        {"rollback", &Trial::roll_back},
+        {"cuts", &Trial::cut}};
     int number = 0;
     for (const auto& [name, step] : steps) {
       site_.announce(fmt::format("step {} of {} ({}) ...", ++number, steps.size(),
                                  rehearsal_step_title(name).english()));
       const Result<Text> result = (this->*step)();
       site_.record(name, result, std::exchange(numbers_, {}));
-      if (!result) return;
+      if (!result && step != &Trial::roll_back) return;
     }
   }
 
@@ -140,6 +147,8 @@ class Trial {
     ERNSTFALL_CHECK(upload());
     return Text(Msg::try_rolled_back);
   }
+
+  Result<Text> cut() { return cut_power(site_, *versions_, numbers_); }
 
   const Site& site_;
   const std::unique_ptr<Versions> versions_;

@@ -4,6 +4,7 @@
 #include "harness/execution/rehearsal/pod.h"
 #include "harness/execution/rehearsal/trial/request.h"
 #include "harness/foundation/core/json.h"
+#include "harness/foundation/history/cut_tally.h"
 
 namespace ernstfall::trial {
 
@@ -26,6 +27,10 @@ struct Site {
   std::function<void(const std::string&)> keep_secret;
   std::function<void(std::string_view step, const Result<Text>&, nlohmann::json numbers)> record;
   std::function<void(const std::string&)> announce = {};  // a step can take hours
+  std::string file_system = {};
+  std::uint64_t cuts = 0;     // of the power, on the new version
+  CutTally cuts_of_old = {};  // on copies, in earlier runs
+  Text why_no_cuts = {};
 
   // For a migration or a command, as the scripts take it.
   std::string seconds_max() const {

@@ -6,8 +6,7 @@
 hide_names() { : >"$room/hide-names"; }
 
 # Prints "killed" if a part did not end in its time, and then the milliseconds that all of them took.
-stop_service() { # NEXT-ROUND
-  { head -c 500K "$log"; tail -c 500K "$log"; } >"$room/harmless-log"
+stop_units() {
   took_ms=0
   for unit in $(tac "$room/units"); do
     read -r signal seconds <"$room/stop-$unit"
@@ -25,11 +24,18 @@ stop_service() { # NEXT-ROUND
     [ ! -d "$room/containers/${unit%.service}" ] || "$keep/runc" --root "$room/containers" delete --force "${unit%.service}"
   done
   say $took_ms
+}
+stop_service() { # NEXT-ROUND [CALL...]: by that call, or else by stop_units
+  next_round=$1
+  shift
+  [ $# -gt 0 ] || set -- stop_units
+  { head -c 500K "$log"; tail -c 500K "$log"; } >"$room/harmless-log"
+  "$@"
   # It has worked without them.
   cp "$room/calls" "$room/harmless-calls"
   : >"$room/units"
   rm -f "$room/probes"
-  say "$1-" >"$room/round"
+  say "$next_round-" >"$room/round"
 }
 
 # On stdin, the owner's text means nothing to systemd, whose prefixes could lift the confinement.

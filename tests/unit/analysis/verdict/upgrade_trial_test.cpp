@@ -13,14 +13,18 @@ namespace {
 using ::testing::HasSubstr;
 
 // Every step passes in 4 s, except `odd`. Without a verdict it was never recorded.
-TrialResult tried(const std::string& odd, const std::string& verdict) {
+TrialResult tried(const std::string& odd, const std::string& verdict, bool old_fails = false) {
   mocks::HistoryBuilder out;
-  for (const char* step : {"generation", "copy", "mount", "fetch", "old", "stock", "stop",
-                           "prepare", "new", "migration", "contents", "upload", "rollback"}) {
-    const nlohmann::json fields{
-        {"node", "mirror"},         {"step", step},
-        {"what", "its words"},      {"not_tried", {"lifecycle"}},
-        {"took_ns", 4'000'000'000}, {"verdict", step == odd ? verdict : "pass"}};
+  for (const char* step :
+       {"generation", "copy", "mount", "fetch", "old", "stock", "stop", "prepare", "new",
+        "migration", "contents", "upload", "rollback", "cuts"}) {
+    const nlohmann::json fields{{"node", "mirror"},
+                                {"step", step},
+                                {"what", "its words"},
+                                {"not_tried", {"lifecycle"}},
+                                {"old_fails", old_fails},
+                                {"took_ns", 4'000'000'000},
+                                {"verdict", step == odd ? verdict : "pass"}};
     if (step != odd || !verdict.empty()) out.run_event(1, kinds::kRehearsalStep, fields.dump());
   }
   RunFacts facts;
@@ -46,6 +50,22 @@ TEST(TrialVerdict, ADefectOfTheNewVersionStopsIt) {
     EXPECT_EQ(tried(step, "").verdict, Verdict::unknown) << step;
     EXPECT_THAT(tried(step, "unknown").notes.at(0).english(), HasSubstr("--room (now 1GiB"));
   }
+}
+
+TEST(TrialVerdict, AVersionThatNoLongerSurvivesAPowerCutIsStopped) {
+  const TrialResult result = tried("cuts", "fail");
+  EXPECT_EQ(result.verdict, Verdict::fail);
+  EXPECT_EQ(result.summary.english(), "The new version does not survive a power cut: its words");
+}
+
+TEST(TrialVerdict, WhatPowerCutsHaveNotShownIsInTheHeadline) {
+  const auto caveats = [](const TrialResult& result) {
+    EXPECT_EQ(result.verdict, Verdict::pass);
+    return trial_caveats(result).front().id;
+  };
+  EXPECT_EQ(caveats(tried("cuts", "fail", true)), Msg::gate_fails_cuts);
+  EXPECT_EQ(caveats(tried("cuts", "unknown")), Msg::gate_no_cuts);
+  EXPECT_EQ(caveats(tried("", "")), Msg::gate_one_user);
 }
 
 TEST(TrialVerdict, ADefectBeforeTheNewVersionSaysNothingAboutIt) {
