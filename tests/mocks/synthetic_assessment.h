@@ -101,6 +101,7 @@ inline MadeUpRun quiet_run(const FaultNeed& need, const Cluster& cluster) {
   report.rto.upper_ms = 0;
   report.rto_allowed_ms = 60'000;
   report.rpo.acknowledged = 500;
+  report.rpo.cuts.earlier.whole = kCutsForNoLoss;
   for (const char* name : {"single-primary", "no-split-brain", "converged", "rpo"})
     report.checks.push_back({name, Verdict::pass, "", {}});
   report.rto.redundancy_ms = Bounds{33'500, 34'000};

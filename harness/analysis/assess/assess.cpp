@@ -112,6 +112,8 @@ RuleResult judge_rule(AssessRule rule, const Assessment& assessment, const Rows&
     judge_other_runs(result, runs, pluck(assessment.needs, &NeedResult::need));
   if (rule == AssessRule::service_loss)
     if (auto loss = loss_on_copy(assessment)) result.add(std::move(*loss));
+  if (rule == AssessRule::service_loss && result.state == Verdict::pass)
+    if (auto doubt = too_few_cuts(assessment, runs)) result.add(std::move(*doubt));
   std::ranges::stable_sort(result.statements, std::greater(), &RunFinding::verdict);
   return result;
 }

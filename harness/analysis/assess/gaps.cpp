@@ -92,7 +92,12 @@ void add_data_options(Gap& gap, const Assessment& assessment, const Cluster& clu
     for (const EarlyProtocol& early : protocols)
       settings.push_back({protocol_advice(early), Msg::opt_protocol_cost});
   if (!rule_entry(gap.rule).breaks) add_options(gap.options, settings);
-  add_options(gap.options, data_options(gap.rule, cluster));
+  std::vector<GapOption> general = data_options(gap.rule, cluster);
+  // A flush before the answer does nothing for the files that the service writes for itself.
+  if (const auto on_copy = loss_on_copy(assessment);
+      gap.rule == AssessRule::service_loss && on_copy && on_copy->text.has(Msg::cuts_no_start))
+    general.front().what = clauses(Msg::opt_no_zeros, general.front().what);
+  add_options(gap.options, general);
   add_options(gap.options, settings);
   const bool drbd_kept_all = assessment.has(AssessRule::block_loss, Verdict::pass);
   if (gap.rule == AssessRule::service_loss && !drbd_kept_all && !is_seen_synchronous(assessment))

@@ -148,6 +148,28 @@ std::optional<RunFinding> loss_on_copy(const Assessment& assessment) {
   return std::nullopt;
 }
 
+std::optional<RunFinding> too_few_cuts(const Assessment& assessment, const Rows& runs) {
+  // A run's count includes those of the runs before it.
+  std::uint64_t cuts = 0;
+  for (const Row& run : runs) {
+    cuts = std::max(cuts, run->rpo.cuts.all().whole);
+    for (const RehearsedStandby& standby : run->standbys)
+      cuts = std::max(cuts, standby.cut.cuts.all().whole);
+  }
+  for (std::size_t i = 0; i < assessment.needs.size(); ++i) {
+    const NeedResult& result = assessment.needs[i];
+    if (result.need.kind != NeedKind::data_power) continue;
+    for (const Row& run : result.runs)
+      if (run->loss_seen == LossSeen::on_cluster) ++cuts;
+    if (cuts >= kCutsForNoLoss) break;
+    return RunFinding{Verdict::unknown,
+                      {Msg::evidence_few_cuts, {CountValue{cuts}, CountValue{kCutsForNoLoss}}},
+                      {},
+                      i};
+  }
+  return std::nullopt;
+}
+
 std::vector<Text> plain_reasons(const Assessment& assessment) {
   std::vector<Text> reasons;
   const std::optional<RunFinding> on_copy = loss_on_copy(assessment);

@@ -15,6 +15,8 @@ const NodeCost* cost_of_need(const Assessment& assessment, std::size_t need);  /
 std::optional<RunFinding> predicted_miss(AssessRule rule, std::size_t need,
                                          const Assessment& assessment);
 std::optional<RunFinding> loss_on_copy(const Assessment& assessment);
+// None: the Primary's power was cut often enough to rule out a loss. A real cut counts as one.
+std::optional<RunFinding> too_few_cuts(const Assessment& assessment, const Rows& runs);
 // Of the rules as they were judged: the losses and nodes that rule a class out, in plain words.
 std::vector<Text> plain_reasons(const Assessment& assessment);
 

@@ -63,4 +63,5 @@ MESSAGE(opt_prove_quorum, "test the configured quorum: run a scenario with one o
 MESSAGE(opt_prove_quorum_cost, "the node is cut off for as long as the fault is held, and its copy falls behind", "der Knoten ist abgeschnitten, solange die Störung besteht, und seine Kopie bleibt zurück")
 MESSAGE(opt_prove_power_cost, "the node is off for a minute, with no redundancy during that time", "der Knoten ist eine Minute aus, so lange fehlt die Redundanz")
 MESSAGE(opt_flush_first, "make the service flush before it answers (PostgreSQL: synchronous_commit=on; NFS: export with sync; Samba: strict sync)", "den Dienst erst schreiben und dann antworten lassen (PostgreSQL: synchronous_commit=on; NFS: Export mit sync; Samba: strict sync)")
+MESSAGE(opt_no_zeros, "mount ext4 with `dioread_lock`, so that a power cut leaves no file full of zeros", "ext4 mit `dioread_lock` einhängen, damit ein Stromausfall keine Datei voller Nullen hinterlässt")
 MESSAGE(opt_flush_first_cost, "each write then waits for the standby", "jeder Schreibvorgang wartet dann auf den Standby")

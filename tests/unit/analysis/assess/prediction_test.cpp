@@ -102,7 +102,23 @@ TEST_F(Predicted, AServiceThatDoesNotStartAfterACutRulesOutDataHaAndLeads) {
   EXPECT_EQ(assessed().at_most, ClusterClass::backup_like);
   EXPECT_EQ(plain_reasons(assessed()).at(0).id, Msg::why_no_start_on_copy);
   EXPECT_THAT(cost("prod").time.note.english(), HasSubstr("7 of 20 power cuts"));
+  EXPECT_THAT(assessed().changes.at(0).what.english(), HasSubstr("dioread_lock"));
   EXPECT_NE(cost("prod").data.basis, Basis::predicted) << "no copy that was read tells the loss";
+}
+
+TEST_F(Predicted, ARealCutCountsAsOneOfTwenty) {
+  add_run(NeedKind::data_power, "prod");
+  const auto doubt_with = [this](std::uint64_t copies) {
+    cut().cuts.own.whole = copies;
+    faults.front().report.rpo.cuts = {};
+    Rows runs = rows_of(faults);
+    MadeUpRun rehearsed = rehearsal();
+    rehearsed.report.rpo.cuts = {};
+    runs.push_back(row_of(rehearsed));
+    return too_few_cuts(assessed(), runs).value_or(RunFinding()).text.english();
+  };
+  EXPECT_THAT(doubt_with(18), HasSubstr("only 19 power cuts were tried"));
+  EXPECT_EQ(doubt_with(19), "");
 }
 
 TEST_F(Predicted, FewCopiesDoNotRuleOutALoss) {
