@@ -26,7 +26,8 @@ lab_test(killed_harness 140 lab ${two_machines} "kill_at baseline 1" "kill_at in
 lab_test(dead_man 370 dead_man)
 lab_test(rehearsal 200 rehearsal ${two_machines} healthy missing_configuration cannot_be_found "killed_at mount: 0" plain_disk
          detaches_briefly only_compares_at_night same_data altered_block)
-lab_test(trial 220 trial ${two_machines} units does_not_start no_way_back loses_files migrates_in_background)
+lab_test(trial 300 trial ${two_machines} units does_not_start no_way_back loses_files migrates_in_background
+         breaks_after_a_cut)
 lab_test(own_cluster 120 own_cluster)
 lab_test(protection 150 protection short_cut skipped_flush)
 lab_test(power_cuts 150 power_cuts breaks_on_one_in_four keeps_dying)
@@ -51,6 +52,7 @@ lab_test(power_cuts_whole 700 power_cuts breaks_on_one_in_four stays_broken star
          needs_other_machines is_sound
          COVERS harness/execution/rehearsal/cut harness/foundation/history/cut_tally)
 lab_test(protection_mishaps 1200 protection stop_after_order "late_order 75" standby_away failure_in_rehearsal
+         failure_between_cuts
          COVERS harness/execution/run/recovery/order_watch harness/execution/run/recovery/service_care tests/e2e/protection/)
 lab_test(protection_busy 900 protection beside_database beside_backup beside_endless_import slow_link_and_cut
          COVERS harness/execution/run/protection/flush.sh tests/e2e/protection/)

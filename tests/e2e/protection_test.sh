@@ -5,7 +5,7 @@
 #   short_cut  skipped_flush  answers_pass  disk_on_network  without_protection  attended  nightly
 #   "harmless SCENARIO"  "copy_agrees COUNT"  "copy_loses some|nothing"  copy_is_busy  take_durable_uploads
 #   stop_after_order  "late_order SECONDS"  standby_away  failure_in_rehearsal  slow_link_and_cut
-#   beside_database  beside_backup  beside_endless_import
+#   failure_between_cuts  beside_database  beside_backup  beside_endless_import
 # With the topology owner-k3s it runs the programs that ERNSTFALL_K3S, ERNSTFALL_OPENCLOUD and
 # ERNSTFALL_DRBD9 name.
 set -uo pipefail

@@ -129,18 +129,24 @@ beside_endless_import() {
     not grep -q lose_unflushed_writes "$work/disturbed.log"
 }
 
-failure_in_rehearsal() {
+failure_in_rehearsal() { failure_at 'the copy is there' 1; }
+failure_between_cuts() { failure_at 'trying power cut 2' 20; }
+failure_at() { # PROGRESS CUTS
   local night
   prepare_mishap
+  mkdir -p "$work/home/scenarios"
+  sed "s/hold: 15min/&, with: {cuts: $2}/" "$top/scenarios/rehearsal.yaml" \
+    >"$work/home/scenarios/rehearsal.yaml"
   ernstfall night --cluster "$cluster" --yes >"$work/disturbed.log" 2>&1 &
   night=$!
-  check "the rehearsal has made its copy" \
-    eventually 180 grep -q 'the copy is there' "$work/disturbed.log" || return
+  check "the rehearsal says: $1" eventually 180 grep -q "$1" "$work/disturbed.log" ||
+    { kill "$night"; return; }
   power "$primary" off
   check "the owner hears which node is down" eventually 240 has_said "$primary is switched off"
   check "with the advice of check" has_said "To do: .*$standby"
   power "$primary" on
   wait "$night"
+  rm -r "$work/home/scenarios"
   check "users are served again" eventually 300 has_said 'emergency after .* is over'
   check "no message says that something was left" not has_said 'left something behind'
   check "the supervisor has nothing left to do" eventually 120 supervisor_has_ended
