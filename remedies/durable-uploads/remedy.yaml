@@ -33,10 +33,12 @@ parts:
     before:
       en: >-
         The service must answer without TLS on port 9200 (or --set service_port=PORT). Its connections will come from its own node,
-        which matters if it trusts only certain proxies. See docs/how-to/durable-uploads.md.
+        which matters if it trusts only certain proxies. From 8.1 on, OpenCloud also needs the ext4 option
+        dioread_lock, or it may not start after a power cut. See docs/how-to/durable-uploads.md.
       de: >-
         Der Dienst muss ohne TLS auf Port 9200 antworten (oder --set service_port=PORT). Seine Verbindungen kommen danach vom eigenen Knoten;
-        das zählt, wenn er nur bestimmten Proxys vertraut. Siehe docs/how-to/durable-uploads.md.
+        das zählt, wenn er nur bestimmten Proxys vertraut. Ab 8.1 braucht OpenCloud auch die ext4-Option
+        dioread_lock, sonst startet es nach einem Stromausfall womöglich nicht. Siehe docs/how-to/durable-uploads.md.
   - {on: [primary, standby], script: plain-mount.sh, when: {durable_by: flush}}
   - on: [primary, standby]
     script: mount.sh

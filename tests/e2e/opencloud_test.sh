@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # opencloud_test: what the real OpenCloud's clients need: TUS, uploads that become readable, a login.
-# usage: opencloud_test PROGRAM [--lab NAME] [power_cut] [never_readable] [provider_down]
+# usage: opencloud_test PROGRAM [--lab NAME] [power_cut] [never_readable] [provider_down] [blind_to_its_name]
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 . "$top/tests/e2e/as_owner.sh"
@@ -73,6 +73,21 @@ SCRIPT
   restart_with
 }
 
-[ $# -gt 0 ] || set -- power_cut never_readable provider_down
+# Only the service loses its own name; its node keeps it.
+blind_to_its_name() {
+  local drop_in=/etc/systemd/system/opencloud.service.d/blind.conf
+  check "OpenCloud reaches its provider" rule_is service.way-to-provider passed
+  plant prod "grep -v cloud.lab.test /etc/hosts >/run/hosts && mkdir -p ${drop_in%/*} &&
+    printf '%s\n' [Service] BindReadOnlyPaths=/run/hosts:/etc/hosts >$drop_in &&
+    systemctl daemon-reload"
+  restart_with || return
+  check "without its name, check says so" rule_is service.way-to-provider found
+  check "and that users are not served" json_has "$work/check.json" \
+    '.situation.users == "logins-fail"' .situation
+  plant prod "rm $drop_in && systemctl daemon-reload"
+  restart_with
+}
+
+[ $# -gt 0 ] || set -- power_cut never_readable provider_down blind_to_its_name
 for one in "$@"; do $one; done
 finish

@@ -254,7 +254,9 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
                             machine.root_free_percent));
   if (order == "host") return host_facts(machine);
   if (order == "drbd") return drbd_facts(model, machine);
-  if (contains(Argv{"dying", "entry", "settings", "k8s", "timeouts", "journals"}, order))
+  if (contains(
+          Argv{"dying", "opencloud_inside", "entry", "settings", "k8s", "timeouts", "journals"},
+          order))
     return says("== end\n");
   if (!command.stdin_text.empty())
     return fault_step(model, machine, words_of(order), {argv.begin() + 3, argv.end()});

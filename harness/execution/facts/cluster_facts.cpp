@@ -161,7 +161,7 @@ UsersState ClusterFacts::users() const {
 
 std::optional<LoginEvidence> ClusterFacts::logins() const {
   if (!service || !service->provider) return std::nullopt;
-  return LoginEvidence{*service->provider, provider_sights};
+  return LoginEvidence{*service->provider, provider_sights, provider_inside};
 }
 
 // DRBD's connection alone proves only that the node's kernel runs.

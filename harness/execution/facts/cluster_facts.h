@@ -90,6 +90,7 @@ struct ClusterFacts {
   NodeFacts dying = {};                      // dying.sh, on the Primary while the service fails
   SecondLook second_look = {};               // empty unless the service or a node failed from here
   std::vector<NodeSight> provider_sights = {};  // likewise, of the login provider
+  std::vector<InsideSight> provider_inside = {};
   UpgradeTarget target = {};
   Argv switched_off = {};  // silent nodes, by the word of their power control
   // By node: whether its power control has told its state. Errc::cancelled: nobody waited for it.

@@ -185,9 +185,12 @@ class Reader {
     const auto here = facts_.service ? std::optional(facts_.service->sight()) : std::nullopt;
     const bool is_in_doubt = here && here->is_in_doubt();
     const Nanos timeout = dead_.empty() ? cluster_.scaled(kAskServiceMax) : kAskAgainInOutageMax;
-    if (const auto logins = facts_.logins())
-      facts_.provider_sights =
-          ask_provider_from_nodes(nodes_, logins->provider, timeout, silent, stop_).sights;
+    if (const auto logins = facts_.logins()) {
+      LoginEvidence seen =
+          ask_provider_from_nodes(nodes_, logins->provider, timeout, silent, stop_);
+      facts_.provider_sights = std::move(seen.sights);
+      facts_.provider_inside = std::move(seen.inside);
+    }
     if (!is_in_doubt && silent.empty()) return;
     UserNeeds needs = reading_needs(cluster_);
     needs.first_page = needs.health;

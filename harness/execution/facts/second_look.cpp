@@ -14,6 +14,8 @@ namespace second_look {
 namespace {
 
 constexpr int kUsualSshPort = 22;
+// The codes of curl(1) for a connection that was refused, cut or left waiting.
+constexpr std::array kNoAnswer{7, 18, 28, 35, 52, 55, 56};
 // Both scaled.
 constexpr Nanos kLoginMax = std::chrono::seconds(15);  // on top of the requests' own time
 constexpr Nanos kGreetingMax = std::chrono::seconds(3);
@@ -59,8 +61,6 @@ std::string curl_config(const HttpRequest& request, const std::string& address) 
 // None: curl is missing, or its failure is the node's own, such as an unknown name or issuer.
 std::optional<NodeSight> sight_in(const NodeFacts& said, std::size_t number,
                                   const UserRequest& asked) {
-  // The codes of curl(1) for a connection that was refused, cut or left waiting.
-  constexpr std::array kNoAnswer{7, 18, 28, 35, 52, 55, 56};
   const Fact<std::string> answer = said.text(std::to_string(number));
   if (!answer) return std::nullopt;
   Argv lines = split(*answer, '\n');
@@ -77,6 +77,40 @@ std::optional<NodeSight> sight_in(const NodeFacts& said, std::size_t number,
   NodeSight seen{said.node, asked.sight_of(response)};
   if (last.size() == 4) std::tie(seen.from_address, seen.to_address) = std::tie(last[1], last[2]);
   return seen;
+}
+
+// From the "STATUS EXIT-CODE" of opencloud_inside.sh.
+Result<std::string> flaw_inside(const std::string& answer) {
+  constexpr int kUnknownName = 6;
+  constexpr int kServerError = 500;
+  const Argv words = words_of(answer);
+  int status = 0;
+  int code = 0;
+  if (words.size() != 2 || !parse_number(words.front(), status) ||
+      !parse_number(words.back(), code))
+    return fail(Errc::protocol, "curl does not say what it has got");
+  if (code == kUnknownName) return "cannot resolve its name";
+  if (contains(kNoAnswer, code)) return "gets no answer from it";
+  if (code == 0 && status >= kServerError) return fmt::format("gets HTTP {} from it", status);
+  if (code == 0 && status == 200) return std::string();
+  return fail(Errc::protocol, "curl ends with {}, and HTTP {}", code, status);
+}
+
+std::vector<InsideSight> ask_from_inside(const NodeSet& nodes, const HttpRequest& request,
+                                         const Argv& known_silent, const std::stop_token& stop) {
+  const std::vector<Node> servers = where(nodes.cluster().nodes, [&](const Node& node) {
+    return (node.has_copy() || node.has_role("service")) && !node.is_in_docker() &&
+           !contains(known_silent, node.name);
+  });
+  const Argv args{request.url, fmt::format("{:.3f}", to_seconds(request.timeout.count()))};
+  const Deadline deadline = Deadline::after(request.timeout + nodes.cluster().scaled(kLoginMax));
+  std::vector<InsideSight> sights;
+  for (const NodeFacts& said : in_parallel(servers, [&](const Node& node) {
+         return ask_node(nodes, node.name, embedded::opencloud_inside_sh, args, deadline, stop);
+       }))
+    if (!said.is_silent() && said.has("answer"))
+      sights.push_back({said.node, said.word("answer").and_then(flaw_inside)});
+  return sights;
 }
 
 struct Told {
@@ -216,9 +250,11 @@ LoginEvidence ask_provider_from_nodes(const NodeSet& nodes, const LoginProvider&
                                       Nanos timeout, const Argv& known_silent,
                                       const std::stop_token& stop) {
   LoginEvidence evidence{provider};
-  if (!provider.fails_here()) return evidence;
   HttpRequest request = provider.asked;
   request.timeout = timeout;
+  if (provider.state == LoginProvider::State::works)
+    evidence.inside = second_look::ask_from_inside(nodes, request, known_silent, stop);
+  if (!provider.fails_here()) return evidence;
   evidence.sights = second_look::Looker(nodes, stop).ask_provider(request, known_silent);
   // A provider elsewhere seldom has its certificate from the service's own CA.
   if (evidence.sights.empty() && !std::exchange(request.ca_file, {}).empty())

@@ -182,8 +182,20 @@ bool SecondLook::calls_for_another_try() const {
   return !no_node_answers && (sights.empty() || !served_nodes().empty());
 }
 
+std::string LoginEvidence::flaw_inside() const {
+  std::string flaw;
+  for (const InsideSight& one : inside) {
+    if (!one.flaw) continue;
+    if (one.flaw->empty()) return {};
+    flaw = fmt::format("OpenCloud on {} {}", one.node, *one.flaw);
+  }
+  return flaw;
+}
+
 UsersState logins_state(const LoginEvidence& evidence) {
   const LoginProvider& provider = evidence.provider;
+  if (const std::string flaw = evidence.flaw_inside(); !flaw.empty())
+    return users_because(UsersReason::logins_fail, {provider.issuer, flaw});
   const auto is_good = [](const NodeSight& one) { return one.sight.is_good(); };
   if (!provider.fails_here() || std::ranges::any_of(evidence.sights, is_good))
     return {Users::served};

@@ -50,9 +50,20 @@ struct SecondLook {
   bool calls_for_another_try() const;
 };
 
+// What the service on a node gets when it asks its login provider, as it does for each user's token.
+struct InsideSight {
+  std::string node;
+  Result<std::string> flaw;  // empty: it gets the answer
+};
+
 struct LoginEvidence {
   LoginProvider provider;              // as seen from here
   std::vector<NodeSight> sights = {};  // of the request that failed here
+  std::vector<InsideSight> inside =
+      {};  // of the nodes where it runs, unless the request failed here
+
+  // "OpenCloud on prod cannot resolve its name"; empty unless it fails wherever it could be asked.
+  std::string flaw_inside() const;
 };
 // Unknown only if the provider is silent here and no node could ask it.
 UsersState logins_state(const LoginEvidence& evidence);

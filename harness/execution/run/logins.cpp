@@ -12,9 +12,9 @@ Result<bool> can_watch_logins(RunContext& run) {
     return false;
   const Result<LoginEvidence> seen = look_at_logins(run.nodes, run.stop);
   if (run.stopped() || (!seen && seen.error().code == Errc::unsupported)) return false;
-  if (seen && seen->provider.state == LoginProvider::State::works) return true;
   if (const auto logins = seen.map(logins_state); logins && logins->are_harmed())
     return fail_with(Errc::unreachable, logins->why);
+  if (seen && seen->provider.state == LoginProvider::State::works) return true;
   run.progress.warn(
       "this run does not see whether users can log in: " +
       (seen ? seen->provider.issuer + ": " + seen->provider.trouble : to_string(seen.error())));

@@ -2,6 +2,7 @@
 #include "harness/analysis/check/rule.h"
 #include "harness/execution/facts/containers.h"
 #include "harness/foundation/core/addresses.h"
+#include "harness/foundation/drbd/version.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -46,6 +47,36 @@ void judge_login_provider(const ServiceFacts& service, Look& look) {
   if (!logins_state(evidence).are_harmed())
     return look.unknown(evidence.sights.empty() ? seen : seen + "; a node gets its answer");
   look.about(provider->issuer).found(seen, "curl -v " + shell_quote_word(provider->asked.url));
+}
+
+void judge_way_to_provider(const ClusterFacts& facts, Look& look) {
+  if (!facts.service || facts.provider_inside.empty() || !look.knows(facts.service->provider))
+    return;
+  const LoginEvidence logins = facts.logins().value();
+  const bool fails = !logins.flaw_inside().empty();
+  for (const InsideSight& one : logins.inside) {
+    look.at(one.node);
+    look.judged();
+    if (!one.flaw)
+      look.unknown(one.flaw.error().what);
+    else if (fails)
+      look.found(fmt::format("{}: OpenCloud {}", logins.provider.issuer, *one.flaw));
+  }
+}
+
+// From 8.1 on, OpenCloud has NATS 2.15; see opencloud_damage.sh. These options rule that damage out.
+void judge_start_after_cut(const NodeFacts& host, Look& look) {
+  constexpr VersionNumbers kFirstThatFails{8, 1, 0};
+  constexpr std::array kSafeOptions{"nodioread_nolock", "nodelalloc", "data=journal"};
+  const auto& service = look.facts.service;
+  const Cluster& cluster = look.facts.cluster;
+  if (!service || service->product != kOpenCloudProduct || !cluster.runs_drbd(host.node)) return;
+  const auto version = version_numbers(service->version);
+  if (!version) return;
+  for (const Mount& mount : look.each(mounts_of(host)))
+    if (*version >= kFirstThatFails && mount.place == cluster.drbd->mount && mount.type == "ext4" &&
+        std::ranges::none_of(kSafeOptions, [&mount](const char* one) { return mount.has(one); }))
+      look.found(mount.place, "mount -o remount,dioread_lock " + shell_quote_word(mount.place));
 }
 
 void judge_durable_uploads(const NodeFacts& host, Look& look) {
@@ -136,6 +167,12 @@ const std::vector<LintRule> kServiceRules{
      .title = Msg::lint_provider,
      .source = "https://openid.net/specs/openid-connect-discovery-1_0.html",
      .judge = judge_login_provider},
+    {.id = "service.way-to-provider",
+     .severity = LintSeverity::error,
+     .blocks_upgrade = true,
+     .title = Msg::lint_way_to_provider,
+     .source = "https://github.com/opencloud-eu/opencloud: services/proxy",
+     .judge = judge_way_to_provider},
     {.id = "service.stuck-uploads",
      .severity = LintSeverity::warning,
      .blocks_upgrade = true,
@@ -158,6 +195,11 @@ const std::vector<LintRule> kServiceRules{
          [](const ServiceFacts& service, Look& look) {
            if (look.need(service.maintenance) == true) look.found("maintenance: true");
          }},
+    {.id = "service.start-after-cut",
+     .severity = LintSeverity::warning,
+     .title = Msg::lint_start_after_cut,
+     .source = "docs/explanation/findings.md",
+     .judge = judge_start_after_cut},
     {.id = "service.durable-uploads",
      .severity = LintSeverity::notice,
      .title = Msg::lint_durable,

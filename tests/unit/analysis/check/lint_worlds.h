@@ -69,6 +69,7 @@ class LintWorld {
     facts.service = service_;
     facts.power_controls["prod"] = {};
     if (service_) {
+      facts.provider_inside = {{"prod", ""}};
       facts.target = parse_upgrade_target({"k3s=1.32.5", "opencloud=7.2"}).value();
       facts.target.image = "opencloudeu/opencloud:7.2.1";
     }

@@ -102,7 +102,9 @@ ClusterFacts with_defect(std::string_view rule) {
     world.plant("load", "k8s", R"("spec":{"podCIDR")",
                 R"("spec":{"taints":[{"key":"a","effect":"NoSchedule"}],"podCIDR")");
   if (rule == "upgrade.service-path") world.service().version = "4.0.1";
+  if (rule == "service.start-after-cut") world.service().version = "9.3.0";
   ClusterFacts facts = world.facts();
+  if (rule == "service.way-to-provider") facts.provider_inside = {{"prod", "gets no answer"}};
   if (rule.ends_with("-path") || rule == "upgrade.search-index" ||
       rule == "upgrade.service-settings")
     facts.target = parse_upgrade_target({"k3s=1.33", "opencloud=9.1"}).value();

@@ -64,14 +64,17 @@ TEST(LintRules, FindInTheHealthyLabOnlyWhatIsTrue) {
 
 TEST(LintRules, EachHasItsPlantedDefect) {
   // Those are below, or in upgrade_test.cpp or missing_facts_test.cpp.
-  std::set<std::string_view> planted{
-      "host.reachable",         "drbd.quorum-of-two",      "service.answers",
-      "service.login",          "service.maintenance",     "service.certificate",
-      "service.plain-text",     "service.durable-uploads", "upgrade.kubernetes-path",
-      "upgrade.service-path",   "path.one-node",           "path.failback",
-      "ha.flush-proxy",         "upgrade.search-index",    "host.power-control",
-      "service.login-provider", "service.stuck-uploads",   "upgrade.image",
-      "upgrade.new-pod",        "upgrade.service-settings"};
+  std::set<std::string_view> planted{"host.reachable",          "drbd.quorum-of-two",
+                                     "service.answers",         "service.login",
+                                     "service.maintenance",     "service.certificate",
+                                     "service.plain-text",      "service.durable-uploads",
+                                     "upgrade.kubernetes-path", "upgrade.service-path",
+                                     "path.one-node",           "path.failback",
+                                     "ha.flush-proxy",          "upgrade.search-index",
+                                     "host.power-control",      "service.login-provider",
+                                     "service.stuck-uploads",   "upgrade.image",
+                                     "upgrade.new-pod",         "upgrade.service-settings",
+                                     "service.way-to-provider", "service.start-after-cut"};
   for (const Planted& one : kPlanted) planted.insert(one.rule);
   for (const LintRule* rule : lint_rules())
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";
@@ -190,6 +193,33 @@ TEST(LintRules, AFenceConstraintIsRightWhileTheStandbyIsBehind) {
       world.plant("prod", "host", "== ha-holds\n", "== ha-holds\ndrbd-fence-by-handler-r0-pair\n"));
   ASSERT_TRUE(world.plant("prod", "drbd", "peer-disk:UpToDate", "peer-disk:Outdated"));
   EXPECT_EQ(outcome_of(lint(world.facts(), {}), "ha.fence-constraint").state, State::passed);
+}
+
+TEST(LintRules, OpenCloudHasToReachItsProviderItself) {
+  const auto judged = [](std::vector<InsideSight> inside) {
+    ClusterFacts facts = LintWorld("home").facts();
+    facts.provider_inside = std::move(inside);
+    return std::pair(outcome_of(lint(facts, {}), "service.way-to-provider").state,
+                     facts.users().state);
+  };
+  const InsideSight blind{"prod", "cannot resolve its name"};
+  EXPECT_EQ(judged({blind}), std::pair(State::found, Users::logins_fail));
+  EXPECT_EQ(judged({{"prod", ""}}), std::pair(State::passed, Users::served));
+  EXPECT_EQ(judged({blind, {"mirror", ""}}), std::pair(State::passed, Users::served));
+  EXPECT_EQ(judged({{"prod", fail(Errc::refused, "sudo")}}),
+            std::pair(State::unknown, Users::served));
+}
+
+TEST(LintRules, FromOpenCloud81OnExt4HasToKeepRenamedFiles) {
+  const auto state_with = [](const char* version, const std::string& option) {
+    LintWorld world("home");
+    world.service().version = version;
+    EXPECT_TRUE(world.plant("prod", "host", ",dirsync", option));
+    return outcome_of(lint(world.facts(), {}), "service.start-after-cut").state;
+  };
+  EXPECT_EQ(state_with("8.1.0", ""), State::found);
+  EXPECT_EQ(state_with("9.3.0", ",nodioread_nolock"), State::passed);
+  EXPECT_EQ(state_with("8.0.1", ""), State::passed);
 }
 
 TEST(LintRules, TheFlushProxyMustBeOnBothNodesAndOnTheUsersWay) {

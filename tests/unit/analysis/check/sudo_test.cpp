@@ -16,6 +16,8 @@ TEST(SudoRules, NameEveryCommandThatIsAskedForAsRoot) {
   for (const auto& entry : std::filesystem::directory_iterator("harness/execution/facts")) {
     // Only a twin needs hardening.sh, and it logs in as root.
     if (entry.path().extension() != ".sh" || entry.path().stem() == "hardening") continue;
+    // It enters the service's namespaces, which no list of whole commands can allow.
+    if (entry.path().stem() == "opencloud_inside") continue;
     const std::string text = read_file(entry.path()).value_or("");
     // Not `$client`, which has a key of its own.
     const std::regex asked(R"(\$sudo ([-a-z0-9]+))");
