@@ -70,6 +70,7 @@ class Series {
     const int id = run_.next_aside_id++;
     InjectOutcome outcome = run_.injector->prepare(id, plan, stop_);
     if (outcome.problem.empty()) run_.injector->apply(id, plan, outcome, {}, stop_);
+    if (outcome.touched) run_.has_cut_a_copy = true;
     Result<Found> found = fail_with(Errc::refused, outcome.problem);
     if (outcome.confirmed)
       while_guarded(run_, stop_,

@@ -70,6 +70,7 @@ struct RunContext {
   Mutex files_at_risk_mutex = {};
   std::map<std::string, ExposedFiles> files_at_risk = {};  // by node
   std::atomic<bool> touched = false;
+  std::atomic<bool> has_cut_a_copy = false;
   std::atomic<bool> aborted = false;
   std::map<std::string, std::string> boots = {};  // by node, as last read; see note_boots()
   bool owes_failback = false;

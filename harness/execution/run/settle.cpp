@@ -136,6 +136,8 @@ class Settling {
     std::optional<VolumeWatch> volumes;
     do {
       const bool stable = run_.service_stable();
+      // A copy leaves nothing to recover from, but users who are cut off after it need our care.
+      if (!stable && run_.has_cut_a_copy && !run_.stopped()) run_.touched = true;
       if (stable) deadline = Deadline::after(patience_);
       if (stable) run_.care->repair_after(repair_waits_.later);
       if (stable && watches_service(run_.scenario)) run_.last_served = steady_now();
