@@ -69,7 +69,8 @@ lab_test(rehearsal_defects 550 rehearsal ${two_machines} confined full_room onli
          dropped_writes reset disconnected reset upgrade reset night_without_standby reset needs_another_machine reset
          second_unit wrong_mount_unit plain_disk edited_resource reset lvm_on_top reset table_changes reset "with_writer large_upload"
          COVERS ${rehearsal_code})
-lab_test(trial_defects 700 trial ${two_machines} units names_if_asked migration_fails takes_no_uploads outgrows_room unit_deletes
+lab_test(trial_defects 700 trial ${two_machines} units is_cured_by_a_mount_option
+         names_if_asked migration_fails takes_no_uploads outgrows_room unit_deletes
          ends_when_uploads_fail shuts_the_gate "unit_killed_after new-version"
          "unit_killed_after old-start" "unit_killed_after old-stop" "unit_killed_after new-start" "unit_killed_after upload"
          COVERS ${trial_code})

@@ -54,7 +54,8 @@ give_btrfs_another_id() {
   need btrfstune btrfs-progs
   said=$({ btrfs rescue zero-log "$volume" && btrfstune -m "$volume"; } 2>&1) || no "the copy cannot get an id of its own: $(say "$said" | tail -n 1)"
 }
-mount_copy() { # TYPE luks|plain SUBVOLUME KEY-FILE: as describe_volume found them on the Primary
+# The first four are as describe_volume found them on the Primary.
+mount_copy() { # TYPE luks|plain SUBVOLUME KEY-FILE [OPTIONS]
   type=$1
   if [ "$2" = luks ]; then unlock "$4"; fi
   find_file_system
@@ -64,7 +65,7 @@ mount_copy() { # TYPE luks|plain SUBVOLUME KEY-FILE: as describe_volume found th
     *) options=errors=remount-ro ;; # the superblock may ask for a panic
   esac
   mkdir "$room/copy"
-  said=$(mount -t "$type" -o "noatime,nodev,$options" "$volume" "$room/copy" 2>&1) || defect "$(say "${said#*/copy: }" | one_line 1)"
+  said=$(mount -t "$type" -o "noatime,nodev,$options${5:+,$5}" "$volume" "$room/copy" 2>&1) || defect "$(say "${said#*/copy: }" | one_line 1)"
 }
 
 # Of recent files of that size: in the run's folder, or without one anywhere, which is slow on a large volume.

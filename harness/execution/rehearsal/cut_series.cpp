@@ -26,14 +26,9 @@ Result<FaultStep> step_for_copy(const RunContext& run, const FaultStep& before) 
 // The inventory lacks the volume's mount options, which decide what a cut leaves behind.
 // Empty if they are unknown, so that such cuts add up with no others.
 std::string cluster_state_of(const RunContext& run) {
-  const NodeFacts* const primary = run.plan.state.find(run.plan.state.primary());
-  if (primary == nullptr || !run.cluster.drbd) return {};
-  const auto mounts = mounts_of(*primary);
-  if (!mounts) return {};
-  std::string state = inventory_text(run.plan.inventory);
-  for (const Mount& mount : *mounts)
-    if (mount.place == run.cluster.drbd->mount) state += join(mount.options, ",");
-  return sha256_hex(state).substr(0, 16);
+  const Result<Argv> options = volume_options(run);
+  if (!options) return {};
+  return sha256_hex(inventory_text(run.plan.inventory) + join(*options, ",")).substr(0, 16);
 }
 
 class Series {
@@ -152,6 +147,16 @@ class Series {
 
 }  // namespace
 }  // namespace cut_series
+
+Result<Argv> volume_options(const RunContext& run) {
+  const NodeFacts* const primary = run.plan.state.find(run.plan.state.primary());
+  if (primary == nullptr || !run.cluster.drbd) return fail(Errc::refused, "no node is Primary");
+  ERNSTFALL_TRY(const std::vector<Mount> mounts, mounts_of(*primary));
+  Argv options;
+  for (const Mount& mount : mounts)
+    if (mount.place == run.cluster.drbd->mount) options = mount.options;
+  return options;
+}
 
 CutTally earlier_cuts(const RunContext& run) {
   const std::string cluster_state = cut_series::cluster_state_of(run);

@@ -24,6 +24,14 @@ Text only_first_resource(const Cluster& cluster) {
   return {Msg::reh_only_first, {join(pluck(cluster.drbd->also, &FurtherResource::resource), ", ")}};
 }
 
+// Other options may name the Primary's devices or files, or ask for a panic.
+bool decides_what_a_cut_leaves(const std::string& option) {
+  return contains(Argv{"sync", "dirsync", "wsync", "nodelalloc", "nodioread_nolock",
+                       "noauto_da_alloc", "data=journal", "data=writeback"},
+                  option) ||
+         option.starts_with("commit=");
+}
+
 // While the disk is detached, the Primary has the only copy of new writes.
 bool may_detach_disk(const RunContext& run) {
   return !run.options.is_unattended || run.cluster.disposable ||
@@ -324,6 +332,11 @@ Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& file
   ERNSTFALL_TRY(site.served, served_files());
   site.start = [&] { return start_prepared(site.served, files.all().front()); };
   site.file_system = volume_->front();
+  const Result<Argv> options = volume_options(run_);
+  if (options)
+    site.mount_options = join(where(*options, decides_what_a_cut_leaves), ",");
+  else
+    site.why_no_cuts = message_of(options.error());
   site.cuts = static_cast<std::uint64_t>(param("cuts").number);
   site.cuts_of_old = earlier_cuts(run_);
   if (site.file_system == "btrfs") site.why_no_cuts = Msg::cut_btrfs;

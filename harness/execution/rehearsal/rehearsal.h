@@ -17,9 +17,11 @@ void record_rehearsal_step(RunContext& run, const std::string& standby, std::str
 // In compare_phase.cpp.
 void compare_standby_disks(RunContext& run, bool every_block);
 
-// In cut_series.cpp. The first has those of earlier runs on the cluster as it is now; for the second,
-// see Rehearser::cut_power_on_copy().
+// These three are in cut_series.cpp. With which the Primary has mounted the volume:
+Result<Argv> volume_options(const RunContext& run);
+// Of earlier runs on the cluster as it is now.
 CutTally earlier_cuts(const RunContext& run);
+// See Rehearser::cut_power_on_copy().
 Status cut_power_on_standby(RunContext& run, const PlannedStep& before,
                             const std::stop_token& stop);
 

@@ -22,6 +22,12 @@ breaks_after_a_cut() {
   cuts=5 version 1 fragile
   says 'does not survive a power cut: .* after 1 of 2 power cuts .fatal: the note is lost'
 }
+is_cured_by_a_mount_option() {
+  plant prod 'mount -o remount,sync /srv/cloud'
+  cuts=3 version 0 fragile
+  plant prod 'mount -o remount,async /srv/cloud'
+  trial_has '.steps.cuts.verdict == "pass"'
+}
 loses_files() {
   version 1 loses
   trial_has '.counts | .missing == 1 and .changed == 1'

@@ -15,7 +15,7 @@ class Cuts {
 
   // This start follows no cut, so a failure of it is not held against the version.
   Status prepare() {
-    ERNSTFALL_CHECK(stop({"move_to_slow_disk", site_.file_system}));
+    ERNSTFALL_CHECK(stop({"move_to_slow_disk", site_.file_system, site_.mount_options}));
     if (const Status started = start(); !started)
       return fail_with(Errc::unsupported, message_of(started.error()));
     // After the rollback it may migrate again, and nobody was promised that a cut spares that.
@@ -29,8 +29,9 @@ class Cuts {
   // Errc::corrupt has the reason of the first start, which the later ones take for harmless.
   Status cut_and_start() {
     const auto busy_ms = std::chrono::duration_cast<std::chrono::milliseconds>(time_until_cut());
-    ERNSTFALL_CHECK(stop({"cut_power", site_.file_system, std::to_string(busy_ms.count()),
-                          site_.served.host, site_.served.folder}));
+    ERNSTFALL_CHECK(
+        stop({"cut_power", site_.file_system, site_.mount_options, std::to_string(busy_ms.count()),
+              site_.served.host, site_.served.folder}));
     Status first = start();
     for (int tries = 1; is_defect(first) && tries < kStartsAfterCut; ++tries) {
       ERNSTFALL_CHECK(stop({}));

@@ -1,6 +1,6 @@
 #!/bin/sh
 # cuts: two further ways for stop_service to end a version on the copy. Both leave the copy mounted
-# anew. Their first argument is the type of its file system.
+# anew. They begin with the type of its file system, and the options to mount it with.
 # shellcheck source-path=SCRIPTDIR/..
 . ./inventory.sh
 
@@ -20,19 +20,19 @@ unmount_copy() {
     sleep 0.1
   done
 }
-mount_again() { # TYPE
-  (mount_copy "$1" plain) || no "the copy does not mount again"
+mount_again() { # TYPE OPTIONS
+  (mount_copy "$1" plain '' '' "$2") || no "the copy does not mount again"
   mount --bind "$room/copy" "$(cat "$room/volume-place")" || no "the copy cannot be put in place"
 }
 
-move_to_slow_disk() { # TYPE
+move_to_slow_disk() { # TYPE OPTIONS
   modprobe -q dm-delay
   stop_units
   unmount_copy
   below=$(dm_number "${volume##*/}")
   say "0 $(must_say blockdev --getsz "$volume") delay $below 0 0 $below 0 $write_delay_ms" |
     create_hidden "$mark-slow" || no "this kernel has no dm-delay"
-  mount_again "$1"
+  mount_again "$1" "$2"
 }
 
 upload_busily() { # URL-PREFIX
@@ -54,12 +54,12 @@ shut_down_file_system() {
     ioctl($handle, $shut_down, $without_flush) or die "$folder: $!\n"' "$room/copy" "$copy-slow"
 }
 
-cut_power() { # TYPE MILLISECONDS HOST FOLDER
-  log_in "$3" 0
+cut_power() { # TYPE OPTIONS MILLISECONDS HOST FOLDER
+  log_in "$4" 0
   head -c 4096 /dev/urandom >"$room/small-file"
   : >"$room/uploading"
-  for client in $(seq $busy_clients); do upload_busily "$site$4$(cat "$room/round")$client-" & done
-  sleep "${2}e-3"
+  for client in $(seq $busy_clients); do upload_busily "$site$5$(cat "$room/round")$client-" & done
+  sleep "${3}e-3"
   said=$(shut_down_file_system 2>&1)
   is_cut=$?
   # Those of try_upload may be lost now, which is not the question here.
@@ -69,5 +69,5 @@ cut_power() { # TYPE MILLISECONDS HOST FOLDER
   stop_units
   wait
   unmount_copy
-  mount_again "$1"
+  mount_again "$1" "$2"
 }

@@ -28,8 +28,9 @@ struct Site {
   std::function<void(std::string_view step, const Result<Text>&, nlohmann::json numbers)> record;
   std::function<void(const std::string&)> announce = {};  // a step can take hours
   std::string file_system = {};
-  std::uint64_t cuts = 0;     // of the power, on the new version
-  CutTally cuts_of_old = {};  // on copies, in earlier runs
+  std::string mount_options = {};  // those of the Primary that decide what a power cut leaves
+  std::uint64_t cuts = 0;          // of the power, on the new version
+  CutTally cuts_of_old = {};       // on copies, in earlier runs
   Text why_no_cuts = {};
 
   // For a migration or a command, as the scripts take it.
