@@ -179,7 +179,11 @@ bool applies(const Cluster&, const Scenario& scenario) {
 
 CheckResult judge(const CheckContext& context) {
   const auto all = judge_rehearsals(context.history, context.facts, context.drbd);
-  if (all.empty()) return unknown_because(Msg::reh_none);
+  if (all.empty()) {
+    // The cuts come first, so a run that a guard has ended among them may have its answer already.
+    const Text no_start = failed_starts_text(power_cuts_of(context.facts));
+    return no_start.empty() ? unknown_because(Msg::reh_none) : fail_because(no_start);
+  }
   CheckResult result{.verdict = Verdict::pass};
   for (const RehearsalResult& one : all) {
     result.add({{}, one.verdict, one.summary});

@@ -133,6 +133,15 @@ TEST_F(CutsOnCopies, AnEarlierFailedStartFailsARehearsalToo) {
   EXPECT_THAT(result.summary.english(), Not(HasSubstr("would lose 0")));
 }
 
+TEST_F(CutsOnCopies, AFailedStartCountsThoughTheRunEndsBeforeItsFlushedCopy) {
+  add({{"no_start", "panic: zeros"}});
+  const History history = out.finish();
+  const Cluster cluster = mocks::two_node_cluster();
+  const Scenario scenario = mocks::kill_prod_scenario(false);
+  EXPECT_EQ(run_check(*find_check("rehearsal"), {history, cluster, scenario}).verdict,
+            Verdict::fail);
+}
+
 TEST_F(CutsOnCopies, LostUploadsDoNotFailARehearsal) {
   add_loss();
   EXPECT_EQ(rehearsal().verdict, Verdict::pass);
