@@ -227,6 +227,7 @@ void Model::power(Machine& machine, bool on, Cut::By by) {
   Cut& cut = cuts.emplace_back(Cut{&machine, by});
   cut.was_flushing = steady_now() < std::exchange(machine.flushes_until, {});
   cut.did_flushes_hang = connected_ && !line_works();
+  cut.unflushed_writes = machine.page_cache.size();
   for (const auto& [at, write] : machine.page_cache)
     if (write->method == kByUser) cut.dropped.push_back(write->target);
   machine.crashed_as_primary = machine.crashed_as_primary || machine.primary;

@@ -124,6 +124,7 @@ class Model {
     bool was_flushing = false;
     bool did_flushes_hang = false;          // for a standby that DRBD has not given up yet
     std::vector<std::string> dropped = {};  // of `user_files`
+    std::size_t unflushed_writes = 0;       // of anybody
   };
 
   explicit Model(Traits its_traits);

@@ -167,12 +167,11 @@ void judge_losses(Simulation& simulation, const RpoResult& rpo, bool has_gaps) {
   if (has_gaps) return;
   EXPECT_EQ(rpo.acknowledged, acknowledged);
   // A node that is lost during the read-back may take writes that were there when they were read.
-  const bool is_cut_meanwhile =
-      std::ranges::any_of(simulation.model.cuts, [&](const Model::Cut& cut) {
-        return simulation.phases.contains("collect") && cut.at >= simulation.phases.at("collect");
-      });
-  if (is_cut_meanwhile) return;
-  EXPECT_GE(rpo.lost + rpo.unaudited, lost) << "it misses lost writes";
+  std::uint64_t taken_meanwhile = 0;
+  for (const Model::Cut& cut : simulation.model.cuts)
+    if (simulation.phases.contains("collect") && cut.at >= simulation.phases.at("collect"))
+      taken_meanwhile += cut.unflushed_writes;
+  EXPECT_GE(rpo.lost + rpo.unaudited + taken_meanwhile, lost) << "it misses lost writes";
 }
 
 void judge_heal(Simulation& simulation) {
