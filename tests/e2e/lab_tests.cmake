@@ -123,7 +123,8 @@ lab_test(rehearsal_storage 450 rehearsal ${with_storage} "file_system xfs" finds
 lab_test(trial_pods 700 trial ${with_registry} pods by_digest unknown_image init_container pod_deletes killed_while_pulling
          "pod_killed_after new-start" COVERS ${trial_code})
 lab_test(trial_kubelet 900 trial ${with_registry} too_slow_for_its_probe outgrows_its_memory fits_probes_and_memory
-         blocked_by_its_command COVERS ${trial_code} harness/execution/rehearsal/supervision.sh)
+         blocked_by_its_command dies_with_a_secret
+         COVERS ${trial_code} harness/execution/rehearsal/supervision.sh harness/execution/facts/dying)
 # Without KVM, libvirt's machines are emulated, and too slow beside another lab.
 lab_test(libvirt 450 libvirt LOAD machine COVERS lab/machines/libvirt harness/foundation/process/virsh)
 lab_test(timed_crash 900 timed_crash LOAD machine

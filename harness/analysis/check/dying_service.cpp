@@ -1,4 +1,4 @@
-// dying_service: Kubernetes tells of pods, and dying.sh of the rest.
+// dying_service: Kubernetes counts the restarts of pods, and dying.sh tells the rest.
 #include "harness/analysis/check/dying_service.h"
 
 #include "harness/execution/facts/host_sections.h"
@@ -16,37 +16,46 @@ using outage::DyingPart;
 constexpr std::int64_t kFewestRestarts = 2;
 constexpr std::size_t kMostQuotedBytes = 400;
 
+std::string last_words(const NodeFacts& told, const std::string& part, Unknowns& unknown) {
+  return elide(trim(unknown.take("last-words", told.text("last-words-" + part))), kMostQuotedBytes);
+}
+
 std::optional<DyingPart> on_node(const NodeFacts& told, Unknowns& unknown) {
   for (const auto& [name, count] : unknown.take("restarts", pairs_of(told, "restarts"))) {
     const std::int64_t restarts = parse_number<std::int64_t>(count).value_or(0);
-    if (restarts < kFewestRestarts) continue;
-    const std::string words = unknown.take("last-words", told.text("last-words-" + name));
-    return DyingPart{name, restarts, elide(trim(words), kMostQuotedBytes)};
+    if (restarts >= kFewestRestarts)
+      return DyingPart{name, restarts, last_words(told, name, unknown)};
   }
   return std::nullopt;
 }
 
-// A pod's log is not quoted, because its Secrets are not read, and so could not be masked.
-std::optional<DyingPart> in_pod(const Json& pod) {
-  for (const char* list : {"initContainerStatuses", "containerStatuses"})
-    for (const Json& container : json_at(pod, {"status", list})) {
-      const std::int64_t restarts = json_integer_at(container, {"restartCount"}).value_or(0);
-      if (restarts < kFewestRestarts || json_at(container, {"ready"}) == true) continue;
-      const Json& end = json_at(container, {"lastState", "terminated"});
-      const auto code = json_integer_at(end, {"exitCode"});
-      return DyingPart{
-          json_text_at(pod, {"metadata", "name"}) + "/" + text_of(container, "name"), restarts,
-          code ? fmt::format("{}, exit code {}", text_of(end, "reason"), *code) : std::string()};
-    }
+// A container that was killed, as for its memory, logs nothing about it, so both are told.
+std::string why_it_ended(const Json& status, const NodeFacts& told, Unknowns& unknown) {
+  Argv parts{last_words(told, id_of_last_end(status), unknown)};
+  const Json& end = json_at(status, {"lastState", "terminated"});
+  if (const auto code = json_integer_at(end, {"exitCode"}))
+    parts.push_back(fmt::format("{}, exit code {}", text_of(end, "reason"), *code));
+  std::erase(parts, "");
+  return join(parts, " | ");
+}
+
+std::optional<DyingPart> in_pod(const Json& pod, const NodeFacts& told, Unknowns& unknown) {
+  for (const Json* status : failing_containers(pod)) {
+    const std::int64_t restarts = json_integer_at(*status, {"restartCount"}).value_or(0);
+    if (restarts >= kFewestRestarts)
+      return DyingPart{json_text_at(pod, {"metadata", "name"}) + "/" + text_of(*status, "name"),
+                       restarts, why_it_ended(*status, told, unknown)};
+  }
   return std::nullopt;
 }
 
-std::optional<DyingPart> in_pods(const ClusterFacts& facts, const std::string& node) {
+std::optional<DyingPart> in_pods(const ClusterFacts& facts, const std::string& node,
+                                 Unknowns& unknown) {
   const K8sFacts* const api = facts.k8s_that_answers();
   if (api == nullptr || !api->check_list("pods") || !api->check_list("nodes")) return std::nullopt;
   for (const Json& pod : api->items("pods"))
     if (serves_users(facts.cluster, pod) && node_of_pod(facts.cluster, *api, pod) == node)
-      if (auto part = in_pod(pod)) return part;
+      if (auto part = in_pod(pod, facts.dying, unknown)) return part;
   return std::nullopt;
 }
 
@@ -57,8 +66,8 @@ std::optional<outage::DyingPart> dying_part_of(const ClusterFacts& facts, const 
                                                Unknowns& unknown) {
   using namespace dying_service;
   if (facts.dying.node != node) return std::nullopt;
-  auto part =
-      facts.cluster.serves_from_pods() ? in_pods(facts, node) : on_node(facts.dying, unknown);
+  auto part = facts.cluster.serves_from_pods() ? in_pods(facts, node, unknown)
+                                               : on_node(facts.dying, unknown);
   if (part) part->damaged_files = unknown.take("damaged-files", facts.dying.lines("damaged-files"));
   return part;
 }

@@ -1,6 +1,8 @@
 #!/bin/sh
 # dying: whether the service keeps ending on this node, and why. It is asked only in an outage.
 # $1 is systemd, docker, podman or pods, $2 the volume, and the rest are the units or containers.
+# Of pods, the API counts the restarts, and the rest are the ids of containers that have ended.
+. ../../foundation/node_scripts/containerd.sh
 . ../../foundation/node_scripts/engines.sh
 . ./opencloud_damage.sh
 
@@ -48,12 +50,33 @@ environment_of_container() {
   must ask_engine "$manager" container inspect \
     --format '{{range .Config.Env}}{{println .}}{{end}}' -- "$1"
 }
+# containerd keeps what the container was given, with the values of its Secrets.
+environment_of_pod() {
+  find_kubernetes
+  ctr=$(PATH=$(runtime_path) && command -v ctr) || ctr=ctr
+  # shellcheck disable=SC2016 # the variables are perl's
+  must ask_engine "$ctr" --address "$(containerd_socket)" --namespace k8s.io \
+    containers info --spec "$1" |
+    must_say perl -CO -0777 -ne '
+      my ($list) = /"env": \[\n(.*?)\n\s*\]/s or exit 1;
+      my %special = (n => "\n=", r => "\r", t => "\t");
+      utf8::decode($list);
+      for my $variable ($list =~ /^\s*"(.*)",?$/mg) {
+        $variable =~ s{\\(?:u(....)|(.))}{defined $1 ? chr hex $1 : $special{$2} // $2}ge;
+        print "$variable\n";
+      }'
+}
 
 log_of_unit() { must $sudo journalctl -q -b -o cat -n 500 --unit "$1"; }
 log_of_container() { must ask_engine "$manager" logs --tail 500 -- "$1" 2>&1; }
+# The kubelet puts the time, the stream and a flag before each line.
+log_of_pod() { must ask_engine tail -n 500 -- /var/log/containers/*-"$1".log | cut -d ' ' -f 4-; }
 
-kind=container
-[ "$manager" != systemd ] || kind=unit
+case $manager in
+  systemd) kind=unit ;;
+  pods) kind=pod ;;
+  *) kind=container ;;
+esac
 
 # "NAME COUNT"
 restarts() {
@@ -70,9 +93,7 @@ last_words() { # NAME
     must perl -e "$quotable_pl" /dev/null
 }
 
-if [ "$manager" != pods ]; then
-  tell restarts restarts "$@"
-  for name; do tell "last-words-$name" last_words "$name"; done
-fi
+[ "$manager" = pods ] || tell restarts restarts "$@"
+for name; do tell "last-words-$name" last_words "$name"; done
 [ -z "$volume" ] || tell damaged-files zeroed_event_state "$volume"
 whole

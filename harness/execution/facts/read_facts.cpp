@@ -199,13 +199,25 @@ class Reader {
     if (is_in_doubt && !facts_.second_look.served_nodes().empty()) ask_service(needs.timeout);
   }
 
+  Argv ended_containers() const {
+    const K8sFacts* const api = facts_.k8s_that_answers();
+    if (api == nullptr || !api->check_list("pods")) return {};
+    Argv ids;
+    for (const Json& pod : api->items("pods")) {
+      if (!serves_users(cluster_, pod)) continue;
+      for (const Json* status : failing_containers(pod)) ids.push_back(id_of_last_end(*status));
+    }
+    std::erase(ids, "");
+    return ids;
+  }
+
   void ask_why_service_fails() {
     const std::string primary = facts_.primary();
     if (primary.empty() || !facts_.service || !facts_.service->sight().is_in_doubt()) return;
     const ServiceConfig& service = cluster_.service.value();
     const std::string& volume = cluster_.drbd.value().mount;
     const Argv args =
-        cluster_.serves_from_pods() ? Argv{"pods", volume}
+        cluster_.serves_from_pods() ? with_more({"pods", volume}, ended_containers())
         : cluster_.serves_from_containers()
             ? with_more({service.containers->engine, volume}, service.containers->names)
             : with_more({"systemd", volume}, service.units);

@@ -2,6 +2,7 @@
 # pod: reads the service's containers where they run, and sets them up again on the standby. Kubernetes never hears of them,
 # so it sends no user there, and the dead-man needs no API to remove them.
 . ./engine.sh
+. ../../foundation/node_scripts/containerd.sh
 . ../../foundation/node_scripts/containers.sh
 
 # What the runtime was given for each container, one JSON object a line. It holds the pod's secrets.
@@ -39,16 +40,15 @@ describe_sources() { # MOUNT SOURCE...
   done
 }
 
-# K3s keeps BusyBox beside these two, so its folders must not come into PATH.
 runtime_program() { # NAME PACKAGE
-  (PATH=$kubernetes_data/data/current/bin:$kubernetes_data/bin:$PATH; need "$@"; command -v "$1")
+  (PATH=$(runtime_path); need "$@"; command -v "$1")
 }
 # Kept for the undo.
 find_runtime() {
   [ ! -e "$keep/ctr" ] || return 0
   runc=$(runtime_program runc runc) && ctr=$(runtime_program ctr containerd) || exit
   ln -sf "$runc" "$keep/runc"
-  for socket in /run/k3s/containerd/containerd.sock /run/k0s/containerd.sock /run/containerd/containerd.sock; do [ ! -S $socket ] || break; done
+  socket=$(containerd_socket)
   say "exec timeout --foreground \${ctr_max:-$((20 * time_scale))} '$ctr' --address $socket --namespace \${ctr_space:-k8s.io} \"\$@\"" >"$keep/ctr"
 }
 has_image() { # NAME

@@ -69,6 +69,22 @@ bool serves_users(const Cluster& cluster, const json& pod) {
   return cluster.serves_from_pods() && selects(*cluster.service->pods, pod);
 }
 
+std::vector<const json*> failing_containers(const json& pod) {
+  std::vector<const json*> failing;
+  for (const char* list : {"initContainerStatuses", "containerStatuses"})
+    for (const json& status : json_at(pod, {"status", list}))
+      if (json_at(status, {"ready"}) != true && json_integer_at(status, {"restartCount"}) > 0)
+        failing.push_back(&status);
+  return failing;
+}
+
+std::string id_of_last_end(const json& status) {
+  const bool has_just_ended = json_at(status, {"state", "terminated"}).is_object();
+  const std::string url =
+      json_text_at(status, {has_just_ended ? "state" : "lastState", "terminated", "containerID"});
+  return url.substr(url.rfind('/') + 1);
+}
+
 bool selects(const PodSelection& selection, const json& pod) {
   if (json_text_at(pod, {"metadata", "namespace"}) != selection.name_space) return false;
   const std::vector<std::string> wanted = split(selection.selector, ',');

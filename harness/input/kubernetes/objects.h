@@ -24,6 +24,10 @@ std::vector<std::string> nodes_with_api_key(const Cluster& cluster);
 bool selects(const PodSelection& selection, const nlohmann::json& pod);
 // Whether a pod is one of those that answer users.
 bool serves_users(const Cluster& cluster, const nlohmann::json& pod);
+// The statuses of its containers that are not ready and have ended at least once.
+std::vector<const nlohmann::json*> failing_containers(const nlohmann::json& pod);
+// The runtime's id of the newest instance of such a container that has ended.
+std::string id_of_last_end(const nlohmann::json& status);
 // "deployment/cloud"; empty if it has none that can be named.
 std::string controller_of(const nlohmann::json& pod);
 // Seconds that a pod stays on a node that is NotReady; none: for ever.

@@ -121,3 +121,19 @@ blocked_by_its_command() {
   says 'livenessProbe of apache fails for'
   trial_has '.steps.new.verdict == "pass"'
 }
+
+# A version that ends at each start, rolled out without a trial. `check` then has to say why.
+finds_it_dying() {
+  "$program" check --lab "$lab" >"$work/said" 2>&1
+  tr -s '\n ' ' ' <"$work/said" | grep -q 'It ended with "panic: no account \*\*\* .*exit code 2"'
+}
+dies_with_a_secret() {
+  plant load "kubectl create secret generic dying --from-literal='WORD=never&shown\"ü'"
+  # shellcheck disable=SC2016 # the container's variable
+  changed_manifest '.containers[0] += {envFrom: [{secretRef: {name: "dying"}}],
+    command: ["sh", "-c", "echo panic: no account $WORD; exit 2"]}'
+  check "the real upgrade begins" replace_deployment
+  check "check quotes the pod's log" eventually 180 finds_it_dying || cat "$work/said" >&3
+  check "without its secret" test -z "$(grep -E 'never.shown' "$work/said")"
+  downgrade
+}

@@ -48,6 +48,7 @@ answer() { # PROGRAM WORD...
     nft) answer_nft "$@" ;;
     tc) answer_tc "$@" ;;
     kubectl) answer_kubectl "$@" ;;
+    ctr) printf '%s\n' '"env": [' '  "WORD=secret"' ']' ;;
     modprobe) case $1 in ifb) mkdir "$W/sys/module/ifb" ;; -r) rmdir "$W/sys/module/ifb" ;; esac ;;
     modinfo) echo 8.4.11 ;;
     dpkg-query) printf 'installed libc6\t2.36\n' ;;
@@ -74,6 +75,7 @@ answer_perl() {
     clock_*' owed') either stepped 30000000 0 ;;
     clock_*' step -'*) set_off stepped ;;
     clock_*) set_on stepped ;;
+    dying:*) perl "$@" ;;
     inodes:*unlink*) echo 'No space left on device' ;;
     inodes:*) set_on full ;;
     processes:*) echo '3 Resource temporarily unavailable' ;;

@@ -44,6 +44,30 @@ TEST(DyingService, IsNotOneThatWasRestartedOnce) {
   EXPECT_EQ(outage_with("== restarts\ncloud.service 1\n").advice.which, outage::Case::unexplained);
 }
 
+std::string reasons_of_pod(const std::string& told) {
+  testing_support::LintWorld world("home");
+  world.service().page = 503;
+  EXPECT_TRUE(world.plant("load", "k8s",
+                          R"("lastState":{},"name":"cloud","ready":true,"restartCount":0)",
+                          R"("lastState":{"terminated":{"containerID":"containerd://0a1b",)"
+                          R"("exitCode":2,"reason":"Error"}},)"
+                          R"("name":"cloud","ready":false,"restartCount":4)"));
+  ClusterFacts facts = world.facts();
+  facts.dying = NodeFacts("prod", told + "== damaged-files\n== end\n");
+  return sentences(situation_of(facts).advice.reasons).english();
+}
+
+TEST(DyingService, IsQuotedAsAPodToo) {
+  EXPECT_THAT(reasons_of_pod("== last-words-0a1b\npanic: no state\n"),
+              HasSubstr("It ended with \"panic: no state | Error, exit code 2\"."));
+}
+
+TEST(DyingService, KeepsThePodsExitCodeIfItsLogIsGone) {
+  const std::string reasons = reasons_of_pod("!! last-words-0a1b tail: no such file\n");
+  EXPECT_THAT(reasons, HasSubstr("It ended with \"Error, exit code 2\"."));
+  EXPECT_THAT(reasons, HasSubstr("tail: no such file"));
+}
+
 TEST(DyingService, SaysWhatTheNodeCouldNotTell) {
   const Situation seen = outage_with("!! restarts systemctl is not there\n");
   EXPECT_THAT(sentences(seen.advice.reasons).english(), HasSubstr("systemctl is not there"));

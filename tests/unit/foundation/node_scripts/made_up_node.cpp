@@ -24,14 +24,12 @@ constexpr const char* kRealPrograms =
     "seq "
     "sh sha256sum sort tac tail touch tr wc xargs";
 constexpr const char* kMadeUpPrograms =
-    "apt-config bash blkdiscard blkid blockdev chroot corosync-cmapctl date dd df dmesg dmsetup "
-    "dpkg-query drbdadm "
-    "drbdsetup e2fsck fallocate findmnt fsfreeze hostname id ip journalctl kubectl logger losetup "
-    "lsblk lvcreate lvmconfig lvremove lvs mktemp modinfo modprobe mount mountpoint nft nproc "
-    "nsenter perl pgrep pidof ping prlimit ps renice setpriv sleep ss stat stress-ng sync "
-    "systemctl "
-    "systemd-detect-virt systemd-escape systemd-run tc timedatectl truncate udevadm umount uname "
-    "vgs";
+    "apt-config bash blkdiscard blkid blockdev chroot corosync-cmapctl ctr date dd df dmesg "
+    "dmsetup dpkg-query drbdadm drbdsetup e2fsck fallocate findmnt fsfreeze hostname id ip "
+    "journalctl kubectl logger losetup lsblk lvcreate lvmconfig lvremove lvs mktemp modinfo "
+    "modprobe mount mountpoint nft nproc nsenter perl pgrep pidof ping prlimit ps renice setpriv "
+    "sleep ss stat stress-ng sync systemctl systemd-detect-virt systemd-escape systemd-run tc "
+    "timedatectl truncate udevadm umount uname vgs";
 // They start another program, whose failure is theirs.
 constexpr const char* kWrappers = "env ionice nice timeout";
 
@@ -104,7 +102,7 @@ void MadeUpNode::copy(const std::string& from, const std::string& to) const {
 
 std::string MadeUpNode::inside(const std::string& text) const {
   static const std::regex kPath(
-      R"((^|[^A-Za-z0-9_./})*\\])/(?!dev/(null|zero|stdout)))"
+      R"((^|[^A-Za-z0-9_./})*\\])/(?!dev/(null|zero|stdin|stdout)))"
       R"((?=(bin|boot|dev|efi|etc|lib|opt|proc|run|sbin|srv|sys|tmp|usr|var)\b))");
   const std::string root = place("root");
   // Scripts take the number of a process from its path.
