@@ -36,6 +36,7 @@ by_digest() {
   trial 1 --image "$image" --before-start 'echo $VERSION >/srv/cloud/prepared' --after-start 'test "$(cat /srv/cloud/prepared) $VERSION" = "2 2"'
   stops_for_the_image pass
   trial_has ".steps.fetch.what == \"$image\" and .rollback == \"pass\""
+  trial_has '.steps.cuts.verdict == "pass"'
   outside_is_the_same
 }
 unknown_image() {
