@@ -300,9 +300,9 @@ TEST(Seeds, RunsAreSafeAndTheirFiguresTrue) {
     if (!try_seed(seed) && ++failures == (wanted != nullptr ? kFailuresShown : 1)) return;
   const Totals& all = totals();
   fmt::print(
-      "{} seeds, {} reports, {} with an outage, {} with losses; {:.0f} simulated hours per "
-      "minute\n",
-      seeds, all.reports, all.outages, all.losses,
+      "{} seeds, {} reports, {} with an outage, {} with losses, {} protected; {:.0f} simulated "
+      "hours per minute\n",
+      seeds, all.reports, all.outages, all.losses, all.protected_cuts,
       all.simulated / 1.0h / ((std::chrono::steady_clock::now() - began) / 1.0min));
   // Stories in which nothing happens would pass too.
   EXPECT_GE(all.outages, seeds / 5);
