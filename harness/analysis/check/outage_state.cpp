@@ -74,6 +74,16 @@ void add_stranded_pods(const ClusterFacts& facts, outage::State& state) {
       state.stranded.push_back({hop.workload.name, hop.nodes.front(), hop.workload.pods});
 }
 
+Argv nodes_to_stray_to(const ClusterFacts& facts) {
+  const K8sFacts* const api = facts.k8s_that_answers();
+  if (api == nullptr) return {};
+  Argv nodes;
+  for (const Hop& hop : api->hops)
+    for (const std::string& node : hop.schedulable)
+      if (hop.on_volume) add_once(nodes, node);
+  return nodes;
+}
+
 outage::State state_of(const ClusterFacts& facts) {
   outage::State state;
   for (const DrbdFacts& drbd : facts.drbd) add_member(facts, drbd.node, state);
@@ -94,6 +104,7 @@ outage::State state_of(const ClusterFacts& facts) {
   }
   add_entry(facts, state);
   add_stranded_pods(facts, state);
+  state.pod_may_stray_to = nodes_to_stray_to(facts);
   std::ranges::move(unlisted_members(facts), std::back_inserter(state.members));
   return state;
 }

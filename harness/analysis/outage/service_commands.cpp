@@ -216,8 +216,16 @@ class ServiceCommands {
       script_.add({}, {"curl", "-v", cluster_.service->url});
   }
 
+  // The scheduler knows nothing of DRBD, and may put the new pod where the volume is not.
+  void restart_pods() {
+    Argv others;
+    for (const std::string& node : script_.state.pod_may_stray_to)
+      if (node != node_) others.push_back(script_.in_kubernetes(node));
+    script_.add_on_control(restart_pods_away_from(cluster_, others));
+  }
+
   void restart() {
-    if (cluster_.serves_from_pods()) return script_.add_on_control(restart_service(cluster_));
+    if (cluster_.serves_from_pods()) return restart_pods();
     if (!member_.manager.empty() && member_.manager != kReactor) return ask_manager();
     tell_parts("restart", all_parts());
   }

@@ -145,6 +145,7 @@ struct State {
   std::string users_sent_to{};  // the only copy that the entry point's configuration names
   Argv others_away{};           // nodes that are neither members nor the entry point
   std::vector<StrandedPods> stranded{};
+  Argv pod_may_stray_to{};  // other nodes that the scheduler may choose for a pod on the volume
   // By meaning_of() the answer of the status page. No restart and no failover cures them.
   bool is_in_maintenance = false;
   bool certificate_has_expired = false;

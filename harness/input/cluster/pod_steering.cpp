@@ -15,6 +15,9 @@ class KubectlSteps {
     steps_.push_back(
         {std::move(name), control_, std::move(words), std::chrono::seconds(40), attempts});
   }
+  void add_all(const std::vector<OperatorStep>& more) {
+    steps_.insert(steps_.end(), more.begin(), more.end());
+  }
   void set_cordon(Argv nodes, bool cordoned) {
     if (nodes.empty()) return;
     const std::string name = (cordoned ? "keep pods off " : "allow pods on ") + join(nodes, ", ");
@@ -107,6 +110,16 @@ std::vector<OperatorStep> start_workloads_on_primary(const Cluster& cluster,
   std::ranges::move(start_workloads(cluster, control), std::back_inserter(steps));
   std::ranges::move(reopen_other_nodes(cluster, control, steering), std::back_inserter(steps));
   return steps;
+}
+
+std::vector<OperatorStep> restart_pods_away_from(const Cluster& cluster, const Argv& nodes) {
+  const std::string control = "{control}";
+  KubectlSteps steps(control);
+  steps.add_all(stop_workloads(cluster, control));
+  steps.set_cordon(nodes, true);
+  steps.add_all(start_workloads(cluster, control));
+  steps.uncordon_when_scheduled(cluster, nodes);
+  return steps.all();
 }
 
 }  // namespace ernstfall

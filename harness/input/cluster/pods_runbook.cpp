@@ -153,11 +153,7 @@ Runbook pods_runbook(const Cluster& cluster, const std::optional<PodSteering>& s
 
 std::vector<OperatorStep> restart_service(const Cluster& cluster) {
   // Deleting the pod would start its successor at once, and both would write to the volume.
-  if (cluster.serves_from_pods()) {
-    std::vector<OperatorStep> steps = stop_workloads(cluster, "{control}");
-    std::ranges::move(start_workloads(cluster, "{control}"), std::back_inserter(steps));
-    return steps;
-  }
+  if (cluster.serves_from_pods()) return restart_pods_away_from(cluster, {});
   if (!cluster.service) return {};
   Argv restart{"systemctl", "restart", "{service}"};
   if (const auto& containers = cluster.service->containers) {

@@ -29,6 +29,9 @@ std::vector<OperatorStep> close_other_nodes(const std::string& control,
 std::vector<OperatorStep> reopen_other_nodes(const Cluster& cluster, const std::string& control,
                                              const PodSteering& steering);
 
+// Restarts the workloads while `nodes` are cordoned, so that no new pod goes there.
+std::vector<OperatorStep> restart_pods_away_from(const Cluster& cluster, const Argv& nodes);
+
 // A cluster file that lists none has one without a name, which is found by the labels of the pods.
 std::vector<Workload> workloads_of(const Cluster& cluster);
 // Steps that stop the cluster's workloads and wait for their pods, which hold the volume until they

@@ -5,14 +5,18 @@
 
 #include "harness/analysis/check/outage_state.h"
 #include "harness/analysis/outage/unattended.h"
+#include "harness/foundation/core/text.h"
 #include "harness/input/cluster/command_line.h"
 #include "tests/unit/analysis/check/lint_worlds.h"
 
 namespace ernstfall::dying_service_test {
 namespace {
 
+using testing::Contains;
+using testing::ContainsRegex;
 using testing::ElementsAre;
 using testing::HasSubstr;
+using testing::Not;
 
 Situation outage_with(const std::string& told) {
   testing_support::LintWorld world("home");
@@ -44,8 +48,7 @@ TEST(DyingService, IsNotOneThatWasRestartedOnce) {
   EXPECT_EQ(outage_with("== restarts\ncloud.service 1\n").advice.which, outage::Case::unexplained);
 }
 
-std::string reasons_of_pod(const std::string& told) {
-  testing_support::LintWorld world("home");
+Situation dying_pod(const std::string& told, testing_support::LintWorld world) {
   world.service().page = 503;
   EXPECT_TRUE(world.plant("load", "k8s",
                           R"("lastState":{},"name":"cloud","ready":true,"restartCount":0)",
@@ -54,7 +57,22 @@ std::string reasons_of_pod(const std::string& told) {
                           R"("name":"cloud","ready":false,"restartCount":4)"));
   ClusterFacts facts = world.facts();
   facts.dying = NodeFacts("prod", told + "== damaged-files\n== end\n");
-  return sentences(situation_of(facts).advice.reasons).english();
+  return situation_of(facts);
+}
+
+std::string reasons_of_pod(const std::string& told) {
+  return sentences(dying_pod(told, testing_support::LintWorld("home")).advice.reasons).english();
+}
+
+TEST(DyingService, IsRestartedWhereItsVolumeIs) {
+  testing_support::LintWorld world("home");
+  EXPECT_THAT(commands_of(dying_pod("", world)), Not(Contains(HasSubstr("cordon"))));
+
+  ASSERT_TRUE(world.plant("load", "k8s", R"("nodeSelector":{"serves":"cloud"},)", ""));
+  const std::string commands = join(commands_of(dying_pod("", world)), "; ");
+  EXPECT_THAT(commands, ContainsRegex("kubectl cordon [a-z ]*mirror.*--replicas=1.*PodScheduled"
+                                      ".*kubectl uncordon [a-z ]*mirror"));
+  EXPECT_THAT(commands, Not(ContainsRegex("cordon [a-z ]*prod")));
 }
 
 TEST(DyingService, IsQuotedAsAPodToo) {
