@@ -78,10 +78,13 @@ std::vector<const json*> failing_containers(const json& pod) {
   return failing;
 }
 
+const json& last_end_of(const json& status) {
+  const json& now = json_at(status, {"state", "terminated"});
+  return now.is_object() ? now : json_at(status, {"lastState", "terminated"});
+}
+
 std::string id_of_last_end(const json& status) {
-  const bool has_just_ended = json_at(status, {"state", "terminated"}).is_object();
-  const std::string url =
-      json_text_at(status, {has_just_ended ? "state" : "lastState", "terminated", "containerID"});
+  const std::string url = json_text_at(last_end_of(status), {"containerID"});
   return url.substr(url.rfind('/') + 1);
 }
 

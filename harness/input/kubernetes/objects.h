@@ -26,7 +26,8 @@ bool selects(const PodSelection& selection, const nlohmann::json& pod);
 bool serves_users(const Cluster& cluster, const nlohmann::json& pod);
 // The statuses of its containers that are not ready and have ended at least once.
 std::vector<const nlohmann::json*> failing_containers(const nlohmann::json& pod);
-// The runtime's id of the newest instance of such a container that has ended.
+// How the newest instance of such a container has ended, and the runtime's id for it.
+const nlohmann::json& last_end_of(const nlohmann::json& status);
 std::string id_of_last_end(const nlohmann::json& status);
 // "deployment/cloud"; empty if it has none that can be named.
 std::string controller_of(const nlohmann::json& pod);

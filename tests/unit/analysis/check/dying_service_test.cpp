@@ -48,13 +48,17 @@ TEST(DyingService, IsNotOneThatWasRestartedOnce) {
   EXPECT_EQ(outage_with("== restarts\ncloud.service 1\n").advice.which, outage::Case::unexplained);
 }
 
-Situation dying_pod(const std::string& told, testing_support::LintWorld world) {
+// The world is read at 02:00:00.
+constexpr const char* kCrash =
+    R"("exitCode":2,"reason":"Error","startedAt":"2026-12-19T01:59:40Z")";
+
+Situation dying_pod(const std::string& told, testing_support::LintWorld world,
+                    const std::string& end = kCrash) {
   world.service().page = 503;
   EXPECT_TRUE(world.plant("load", "k8s",
                           R"("lastState":{},"name":"cloud","ready":true,"restartCount":0)",
-                          R"("lastState":{"terminated":{"containerID":"containerd://0a1b",)"
-                          R"("exitCode":2,"reason":"Error"}},)"
-                          R"("name":"cloud","ready":false,"restartCount":4)"));
+                          R"("lastState":{"terminated":{"containerID":"containerd://0a1b",)" + end +
+                              R"(}},"name":"cloud","ready":false,"restartCount":4)"));
   ClusterFacts facts = world.facts();
   facts.dying = NodeFacts("prod", told + "== damaged-files\n== end\n");
   return situation_of(facts);
@@ -62,6 +66,14 @@ Situation dying_pod(const std::string& told, testing_support::LintWorld world) {
 
 std::string reasons_of_pod(const std::string& told) {
   return sentences(dying_pod(told, testing_support::LintWorld("home")).advice.reasons).english();
+}
+
+TEST(DyingService, IsNoPodThatStartsAfterABootOrAfterALongRun) {
+  for (const char* end : {R"("exitCode":255,"reason":"Unknown","startedAt":"2026-12-19T01:59:40Z")",
+                          R"("exitCode":2,"reason":"Error","startedAt":"2026-12-18T02:00:00Z")"})
+    EXPECT_NE(dying_pod("", testing_support::LintWorld("home"), end).advice.which,
+              outage::Case::service_dies)
+        << end;
 }
 
 TEST(DyingService, IsRestartedWhereItsVolumeIs) {
