@@ -25,6 +25,8 @@ constexpr Nanos kLastWriteMargin = std::chrono::seconds(2);
 constexpr std::size_t kMaxWritesInFlight = HttpEngine::kMaxInFlight / 4;
 constexpr Nanos kBusyPeriod = std::chrono::milliseconds(250);
 constexpr std::uint64_t kBusyBytesMax = 2U << 20U;  // each time; they stay until the run ends
+// After an upload that took over a quarter of its timeout, several at once might run into it.
+constexpr int kSlowPartOfTimeout = 4;
 
 Status check_spec(const LoadSpec& spec) {
   if (!(spec.rate_hz > 0) || spec.rate_hz > kMaxWritesHz)
@@ -69,6 +71,7 @@ bool send_write(const std::shared_ptr<OpenWrite>& write, HttpRequest request) {
 struct BusyClients {
   std::atomic<std::size_t> uploading = 0;
   std::atomic<bool> have_failed = false;
+  std::atomic<bool> is_service_slow = false;  // by the latest upload, also an ordinary one
 };
 
 class WebdavLedger final : public Ledger {
@@ -113,7 +116,8 @@ class WebdavLedger final : public Ledger {
     };
     while (sleep_until(Deadline::after(kBusyPeriod), stop) && !busy_->have_failed) {
       if (turn_.is_strained(history_.clock().now())) continue;
-      for (std::size_t client = busy_->uploading; client < clients && files_left > 0; ++client) {
+      const std::size_t most = busy_->is_service_slow ? std::min<std::size_t>(clients, 1) : clients;
+      for (std::size_t client = busy_->uploading; client < most && files_left > 0; ++client) {
         --files_left;
         ++busy_->uploading;
         if (!send(end)) end(Outcome::missed, {});
@@ -182,8 +186,11 @@ class WebdavLedger final : public Ledger {
     HttpRequest put = request_for("PUT", seq);
     put.body = body_of(seq);
     put.timeout = spec_.timeout;
-    const auto end = [book = book_, tell = std::move(on_end), seq, by_tus = way_ != UploadWay::put](
-                         LedgerStep step, Outcome outcome, const HttpResponse& last) {
+    const TimeNs slow_after = history_.clock().now() + spec_.timeout.count() / kSlowPartOfTimeout;
+    const auto end = [book = book_, busy = busy_, tell = std::move(on_end), seq, slow_after,
+                      by_tus = way_ != UploadWay::put](LedgerStep step, Outcome outcome,
+                                                       const HttpResponse& last) {
+      busy->is_service_slow = last.ended > slow_after;
       tell(outcome, last);
       book->end(seq, step, last.ended, code_of(last),
                 by_tus && last.completed() ? "TUS" : elide(last.error, kMaxDetailBytes));

@@ -44,8 +44,8 @@ class Ledger {
                                                const std::stop_token& stop, ServiceTurn turn = {});
   virtual ~Ledger() = default;  // stops writing; no audit
 
-  // Adds that many clients who upload with hardly a pause, until `stop`. They give way to a service
-  // that is strained, and give up for the rest of the run once an upload of theirs has failed.
+  // Adds that many clients who upload with hardly a pause, until `stop`. They take turns at a slow
+  // service, give way to a strained one, and give up for the run once an upload of theirs has failed.
   virtual void upload_busily(std::size_t clients, const std::stop_token& stop) = 0;
   // No write is begun after this.
   virtual void stop_writing() = 0;

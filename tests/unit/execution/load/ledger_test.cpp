@@ -56,6 +56,23 @@ TEST_F(LedgerTest, BusyClientsGiveUpOnAServiceThatFails) {
   EXPECT_EQ(count(LedgerStep::invoked), tried);
 }
 
+TEST_F(LedgerTest, BusyClientsTakeTurnsAtASlowService) {
+  spec_.rate_hz = 0.001;
+  spec_.timeout = seconds(4);
+  service_.set_offers_tus(false);
+  service_.set_one_worker(std::chrono::milliseconds(1100));
+  start_ledger();
+  ASSERT_TRUE(wait_for_acknowledged(1));
+  Thread busy([this](const std::stop_token& stop) { ledger_->upload_busily(3, stop); });
+  ASSERT_TRUE(wait_for_acknowledged(3));
+  int open = 0;
+  const History history = recorded();
+  for (const LedgerRecord& record : history.ledger) {
+    open += record.step == LedgerStep::invoked ? 1 : -1;
+    EXPECT_LE(open, 1);
+  }
+}
+
 TEST_F(LedgerTest, UploadsByTusOnlyWhereTheServiceOffersIt) {
   for (const bool offers_tus : {true, false}) {
     service_.set_offers_tus(offers_tus);
