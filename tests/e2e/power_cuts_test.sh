@@ -65,7 +65,8 @@ change_the_cluster() { plant $standby "echo '# $1' >>/etc/fstab"; }
 breaks_on_one_in_four() {
   local evidence=$work/home/runs/latest/power-cut-does-not-start
   before_each_start $standby "$needs_its_state"
-  damage_copies 'number % 4 == 0'
+  # The fifth is flushed, and uploads that follow a flush can damage such a copy too.
+  damage_copies 'number % 4 == 0 || number == 5'
   rehearse_with 'cuts: 4'
   check "the rehearsal fails" ended_with 1
   check "one of four did not start" counts '.own | .does_not_start == 1 and .unknown == 0'

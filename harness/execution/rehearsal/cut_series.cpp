@@ -12,6 +12,9 @@ namespace cut_series {
 namespace {
 
 constexpr Nanos kCopyMax = std::chrono::minutes(15);  // scaled
+constexpr int kMostFlushedCopies = 5;
+// Scaled. A service that is only slow would otherwise take its whole time again and again.
+constexpr Nanos kFlushedCopiesMax = std::chrono::seconds(90);
 constexpr unsigned kOwnerOnly = 0600;
 
 // The rehearsal's own step, or one like it on a standby that has the data.
@@ -90,15 +93,25 @@ class Series {
     return std::move(copy.fields);
   }
 
+  // Uploads go on between the flush and the snapshot, and can leave the same damage as a cut.
+  // Returns the first error in `failed_log` that a start on a flushed copy does not log.
+  Result<std::string> start_on_a_flushed_copy(const std::string& failed_log) {
+    const auto start = [&failed_log](Rehearsal& rehearsal, const std::stop_token& over) {
+      return rehearsal.start_after_flush(failed_log, over);
+    };
+    const Deadline last_begin = run_.within(kFlushedCopiesMax);
+    Result<std::string> first_error = fail(Errc::cancelled, "the run has ended");
+    for (int tries = 0; tries < kMostFlushedCopies && may_go_on(); ++tries) {
+      first_error = with_copy<std::string>("starting the service on a flushed copy", start);
+      if (first_error || last_begin.expired()) break;
+    }
+    return first_error;
+  }
+
   // Only a start on a flushed copy tells damage from a service that is slow or needs other machines.
   Result<Json> blame_the_cut(const CutCopy& copy) {
     const Text why = message_at(copy.fields, "no_start");
-    const auto start = [&copy](Rehearsal& rehearsal, const std::stop_token& over) {
-      return rehearsal.start_after_flush(copy.log, over);
-    };
-    Result<std::string> first_error = fail(Errc::cancelled, "the run has ended");
-    if (may_go_on())
-      first_error = with_copy<std::string>("starting the service on a flushed copy", start);
+    const Result<std::string> first_error = start_on_a_flushed_copy(copy.log);
     if (!first_error)
       return fail_with(Errc::unsupported,
                        {Msg::cut_no_control, {inner(message_of(first_error.error()))}});

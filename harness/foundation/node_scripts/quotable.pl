@@ -35,4 +35,7 @@ if (-e "$room/hide-names") {
   }) for grep { /^stock-/ } readdir $folder;
   $text =~ s/(?<!\w)\Q$_\E(?!\w)/***/g for sort { length $b <=> length $a } keys %names;
 }
-print join($is_whole ? "\n" : ' | ', grep { /\S/ } split /\n/, $text), "\n";
+my @lines = grep { /\S/ } split /\n/, $text;
+# Two lines in JSON may have differed only in their bookkeeping.
+my %said;
+print $is_whole ? join("\n", @lines) : join(' | ', grep { !$said{$_}++ } @lines), "\n";

@@ -21,7 +21,8 @@ while (<$log>) {
   my $is_error = /error|fail|cannot|could not|no such/i && !/connect to .*bus|world-inaccessible/;
   push @fatal, $_ if @fatal < 2 && $is_fatal;
   push @errors, $_ if @errors < 2 && $is_error;
-  $first //= $_ if ($is_fatal || $is_error) && !/"level":\s*"warn/i;
+  my $only_warns = /"level":\s*"warn/i && !/"(?:message|msg)":\s*"\s*error\b/i;
+  $first //= $_ if ($is_fatal || $is_error) && !$only_warns;
   # A program that logs JSON, as OpenCloud does, prints the reason for its exit as plain text.
   push @after_json, $_ if @after_json < 2 && $has_json && !/^\{/;
 }

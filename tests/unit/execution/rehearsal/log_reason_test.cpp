@@ -36,6 +36,20 @@ TEST(LogReason, AfterACutIsTheFirstNewError) {
   const std::string log = "error: no mail\nerror: bad state\npanic: nil\n";
   EXPECT_EQ(reason_in(log, "error: no mail\n", "first"), "error: bad state\n");
   EXPECT_EQ(reason_in("a\n{\"level\":\"warn\",\"message\":\"index errored\"}\n", "", "first"), "");
+  const std::string warning = "{\"level\":\"warn\",\"message\":\"  Error adding a part\"}\n";
+  EXPECT_EQ(reason_in(warning + "panic: nil\n", "", "first"), warning);
+}
+
+TEST(LogReason, IsQuotedOnceIfTwoPartsLogIt) {
+  const testing_support::TempFolder folder;
+  ProcessSpec spec;
+  spec.argv = {"perl", "harness/foundation/node_scripts/quotable.pl", folder.path()};
+  spec.stdin_text = R"({"part":"a","error":"no store"}
+{"part":"b","error":"no store"}
+it ends
+)";
+  const auto quoted = run_process(spec, Deadline::after(std::chrono::seconds(60)), {});
+  EXPECT_EQ(quoted.value().out, "no store | it ends\n");
 }
 
 TEST(LogReason, IsThePlainEndOfAJsonLog) {
