@@ -107,6 +107,12 @@ Verdict worst_of_parts(const std::vector<GatePart>& parts) {
   return worst;
 }
 
+// The reason of a test may end with a clause or a quoted log, and further sentences follow it.
+Text with_full_stop(Text why) {
+  if (!why.empty() && !why.english().ends_with('.')) why += Text(std::string("."));
+  return why;
+}
+
 std::vector<Text> caveats_of(const GateReport& gate) {
   const GatePlan& plan = gate.plan;
   std::vector<Text> caveats = gate.trial ? trial_caveats(*gate.trial) : std::vector<Text>();
@@ -146,7 +152,7 @@ void judge_gate(GateReport& gate) {
   const GatePart rollout = part_of_rollout(gate.check);
   gate.outcome = merge(tested, rollout.verdict);
   gate.why = {};
-  for (const GatePart& part : tests) gate.why = sentences(gate.why, part.why);
+  for (const GatePart& part : tests) gate.why = sentences(gate.why, with_full_stop(part.why));
   gate.why =
       tested == Verdict::fail ? sentences(gate.why, rollout.why) : sentences(rollout.why, gate.why);
   gate.caveats = caveats_of(gate);

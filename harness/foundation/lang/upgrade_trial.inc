@@ -30,7 +30,7 @@ MESSAGE(try_no_commands, "no commands were given", "es wurden keine Befehle ange
 MESSAGE(try_commands, "your commands took {0}", "die Befehle brauchten {0}")
 MESSAGE(try_background, "went on in the background for {0} after the start", "lief nach dem Start noch {0} im Hintergrund")
 MESSAGE(try_no_background, "none was seen after the start", "nach dem Start war keine zu sehen")
-MESSAGE(try_same, "all {0} files are listed with their sizes, and the {1} that were read are the same", "alle {0} Dateien sind mit ihrer Größe aufgelistet, und die {1} gelesenen sind gleich")
+MESSAGE(try_same, "all {0} files are listed with their sizes, and the {1} that {1|was|were} read {1|is|are} the same", "alle {0} Dateien sind mit ihrer Größe aufgelistet, und die {1} {1|gelesene ist|gelesenen sind} gleich")
 MESSAGE(try_lost, "{0} {0|file or folder is|files or folders are} missing and {1} changed, in {2} of {3} {3|space|spaces}", "{0} {0|Datei oder Ordner fehlt|Dateien oder Ordner fehlen}, {1} verändert, in {2} von {3} {3|Space|Spaces}")
 MESSAGE(try_lost_access, "{0} {0|entry is|entries are} gone from the lists of users, spaces, shares and members", "{0} {0|Eintrag fehlt|Einträge fehlen} in den Listen der Benutzer, Spaces, Freigaben und Mitglieder")
 MESSAGE(try_uploaded, "a new file is stored and read back", "eine neue Datei wird gespeichert und zurückgelesen")

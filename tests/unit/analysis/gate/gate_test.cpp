@@ -73,6 +73,16 @@ Argv caveats(const GateReport& gate) {
   return pluck(gate.caveats, &Text::english);
 }
 
+TEST(Gate, EndsAQuotedReasonWithOneFullStop) {
+  for (const char* const quoted : {"no space left", "no space left."}) {
+    GateReport gate;
+    gate.rehearsal = {State::made, Verdict::fail};
+    gate.rehearsal.why = Text(std::string(quoted));
+    judge_gate(gate);
+    EXPECT_EQ(gate.why.english(), "The rehearsal on the standby has failed: no space left.");
+  }
+}
+
 TEST(Gate, TellsBeforeAndAfterByTheVersions) {
   std::vector<RunSummary> past{run("1", "kill", "8.4.10"), run("2", "kill", kOld),
                                run("3", "fill", kOld), run("4", "kill", kOld),
