@@ -6,7 +6,7 @@
 # namespace of its own.
 set(ernstfall_unity_groups
   "cli commands"
-  "reports limits"
+  "reports status limits"
   "check outage init twin notify remedy analysis"
   "launch inject path facts run rehearsal"
   "probes load verdict"

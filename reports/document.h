@@ -174,6 +174,8 @@ struct Document {
   std::vector<Section> sections;
   Text footer;
   bool wide = false;
+  bool is_dense = false;
+  std::optional<Link> home = {};  // to the status page; only in HTML
 };
 
 // `target` as seen from folder `where`, in which the page is; empty: as it is.

@@ -12,6 +12,7 @@
 namespace ernstfall {
 
 struct Assessment;
+struct ClusterStatus;
 struct ComparisonReport;
 struct GateReport;
 struct History;
@@ -21,6 +22,8 @@ struct LintReport;
 struct NightReport;
 struct Overview;
 struct RunReport;
+struct RunsReport;
+struct StatusOfAll;
 struct SuiteReport;
 struct TrendReport;
 
@@ -30,10 +33,11 @@ struct View {
   Format format = Format::console;
   Language language = Language::english;  // JSON is always English
   bool colour = false;
-  bool all = false;                   // on the console: also list the rules that passed
-  std::filesystem::path folder = {};  // links are relative to it; empty: unchanged
-  const History* history = nullptr;   // a run's samples, for its timeline
-  bool one_screen = false;            // on the console: only a run's answer
+  bool all = false;                        // on the console: also list the rules that passed
+  std::filesystem::path folder = {};       // links are relative to it; empty: unchanged
+  const History* history = nullptr;        // a run's samples, for its timeline
+  bool one_screen = false;                 // on the console: only a run's answer
+  std::filesystem::path status_page = {};  // to link back to; empty: there is none
 
   // The console shows the answers and leaves the evidence to the pages.
   bool brief() const { return format == Format::console; }
@@ -46,10 +50,11 @@ Document page_of(const PlanReport& report, const View& view);
 Document page_of(const LimitsReport& report, const View& view);
 Document page_of(const LintReport& report, const View& view);
 Document page_of(const NightReport& night, const View& view);
-Document page_of(const Overview& overview, const View& view);
 Document page_of(const RunReport& report, const View& view);
 Document page_of(const SuiteReport& report, const View& view);
-Document page_of(const TrendReport& trend, const View& view);
+Document page_of(const ClusterStatus& status, const View& view);
+Document page_of(const StatusOfAll& all, const View& view);
+Document page_of(const RunsReport& report, const View& view);
 
 std::string render_json(const Assessment& assessment, const View& view = {});
 std::string render_json(const ComparisonReport& report, const View& view = {});
@@ -62,6 +67,8 @@ std::string render_json(const Overview& overview, const View& view = {});
 std::string render_json(const RunReport& report, const View& view = {});
 std::string render_json(const SuiteReport& report, const View& view = {});
 std::string render_json(const TrendReport& trend, const View& view = {});
+std::string render_json(const ClusterStatus& status, const View& view = {});  // its trend
+std::string render_json(const RunsReport& report, const View& view = {});     // its overview
 
 std::string render_junit(const RunReport& report);
 // In Markdown. `taken`: the folders of steps in place, which get only their rollback.
@@ -70,20 +77,20 @@ std::string render_instructions(const PlanReport& report, Language language,
 std::string render_rubric_page();  // for `list rules --markdown`
 std::string render_lint_page();    // the reference page of the rules of `check`
 
+std::string write_page(Document page, const View& view);  // in any format but JSON
+
 template <typename Report>
 std::string render(const Report& report, const View& view = {}) {
   if (view.format == Format::json) return render_json(report, view) + "\n";
-  const Document page = page_of(report, view);
-  if (view.format == Format::html) return write_html(page, view.language);
-  if (view.format == Format::markdown) return write_markdown(page, view.language);
-  return write_console(page, view.colour, view.language);
+  return write_page(page_of(report, view), view);
 }
 
 // Writes STEM.json, STEM.md and STEM.html, each atomically. Returns the path of the last.
 template <typename Report>
 Result<std::filesystem::path> write_report(const std::filesystem::path& folder,
                                            const std::string& stem, const Report& report,
-                                           Language language) {
+                                           Language language,
+                                           const std::filesystem::path& status_page = {}) {
   ERNSTFALL_CHECK(make_directories(folder));
   std::error_code ec;
   const std::filesystem::path real = std::filesystem::canonical(folder, ec);
@@ -91,12 +98,15 @@ Result<std::filesystem::path> write_report(const std::filesystem::path& folder,
        {std::pair{Format::json, ".json"}, {Format::markdown, ".md"}, {Format::html, ".html"}})
     ERNSTFALL_CHECK(write_file_atomic(
         folder / (stem + extension),
-        render(report, {.format = format, .language = language, .folder = real})));
+        render(
+            report,
+            {.format = format, .language = language, .folder = real, .status_page = status_page})));
   return real / (stem + ".html");
 }
 
 // Writes a run's result.json, junit.xml, report.md and report.html, each atomically.
 Status write_reports(const std::filesystem::path& run_folder, const RunReport& report,
-                     const History& history, Language language = Language::english);
+                     const History& history, Language language = Language::english,
+                     const std::filesystem::path& status_page = {});
 
 }  // namespace ernstfall

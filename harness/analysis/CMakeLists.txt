@@ -3,6 +3,7 @@ add_subdirectory(remedy)
 add_subdirectory(outage)
 add_subdirectory(check)
 add_subdirectory(limits)
+add_subdirectory(status)
 add_subdirectory(init)
 add_subdirectory(twin)
 

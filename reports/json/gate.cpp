@@ -13,6 +13,9 @@ void gate_scenario_fields(JsonFields& fields, const GateScenario& scenario) {
   fields("now", scenario.now);
   fields("violated_before", scenario.violated_before);
   fields("violated_now", scenario.violated_now);
+  fields("broken_invariants", scenario.broken_invariants);
+  fields("newly_failed", scenario.newly_failed);
+  fields("awaits_repeat", scenario.awaits_repeat);
 }
 
 OrderedJson rehearsal_of_gate(const GateRehearsal& rehearsal) {
@@ -28,6 +31,7 @@ void gate_fields(JsonFields& fields, const GateReport& gate) {
   fields("outcome", named(kGateVerdicts, gate.outcome).name);
   fields("why", gate.why.english());
   fields("caveats", pluck(gate.caveats, &Text::english));
+  fields("risks", gate.risks);
   fields("repeats", gate.plan.repeats);
   fields("changes", gate.plan.changes);
   fields("scenarios", gate.plan.scenarios, gate_scenario_fields);

@@ -2,11 +2,43 @@
 // field. Sentences are English, whatever language other reports have.
 #include "harness/analysis/overview/overview.h"
 
+#include "harness/analysis/status/status.h"
 #include "reports/json/parts.h"
-#include "reports/pages/overview_words.h"
 
 namespace ernstfall {
 namespace {
+
+Text cluster_name_text(const std::string& name) {
+  return name.empty() ? Text(Msg::overview_cluster_unknown) : Text(name);
+}
+
+Text some_differences(const OverviewCluster& cluster) {
+  constexpr std::size_t kMostShown = 3;
+  const std::size_t count = std::min(cluster.differences.size(), kMostShown);
+  Text shown;
+  for (const EnvironmentDifference& difference : std::span(cluster.differences).first(count))
+    shown = clauses(shown, labelled(difference.key, difference.base));
+  const CountValue more{cluster.differences.size() + cluster.differences_more - count};
+  return more.count > 0 ? clauses(shown, {Msg::overview_and_more, {more}}) : shown;
+}
+
+// Why rows are hard to compare; empty if all runs had the same environment.
+std::vector<Text> mixed_runs(const Overview& overview) {
+  std::vector<Text> lines;
+  const auto names = pluck(pluck(overview.clusters, &OverviewCluster::cluster), cluster_name_text);
+  if (names.size() > 1)
+    lines.push_back({Msg::overview_mixed_clusters, {CountValue{names.size()}, names}});
+  for (const OverviewCluster& cluster : overview.clusters)
+    if (!cluster.differences.empty())
+      lines.push_back({Msg::overview_mixed_settings,
+                       {inner(cluster_name_text(cluster.cluster)),
+                        CountValue{cluster.differences.size() + cluster.differences_more},
+                        inner(some_differences(cluster))}});
+  for (const OverviewScenario& row : overview.scenarios)
+    if (row.versions > 1 && row.version == 1)
+      lines.push_back({Msg::overview_mixed_versions, {row.scenario, CountValue{row.versions}}});
+  return lines;
+}
 
 // Links are relative to the folder of the document.
 class OverviewFields {
@@ -139,10 +171,12 @@ class OverviewFields {
     });
     fields("class_at_most", entry.at_most);
     fields("class_known_in", entry.class_known);
-    fields("phases", phases_of(entry), [](JsonFields& one, const SummedMeasure& phase) {
-      one.include(phase.values);
-      one("name", phase_name(phase));
-    });
+    const auto is_phase = [](const MeasureId& one) { return one.kind == MeasureKind::phase; };
+    fields("phases", where(entry.measures, is_phase),
+           [](JsonFields& one, const SummedMeasure& phase) {
+             one.include(phase.values);
+             one("name", Text(Msg::overview_phase, phase.words().values));
+           });
   }
 
   const std::filesystem::path& where_;
@@ -152,6 +186,10 @@ class OverviewFields {
 
 std::string render_json(const Overview& overview, const View& view) {
   return dump_json(json_of(overview, OverviewFields(view.folder)), 2);
+}
+
+std::string render_json(const RunsReport& report, const View& view) {
+  return render_json(report.overview, view);
 }
 
 }  // namespace ernstfall

@@ -1,6 +1,5 @@
 // trend: a trend, and a nightly run, for machines; see docs/reference/json.md.
-#include "harness/analysis/trend/trend.h"
-
+#include "harness/analysis/status/status.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {
@@ -85,6 +84,12 @@ std::string render_json(const TrendReport& trend, const View& /*view*/) {
 
 std::string render_json(const NightReport& night, const View& /*view*/) {
   return dump_json(json_of(night), 2);
+}
+
+std::string render_json(const ClusterStatus& status, const View& /*view*/) {
+  OrderedJson json = OrderedJson::parse(render_json(status.trend));
+  json["risks"] = json_of(status.risks);
+  return dump_json(json, 2);
 }
 
 }  // namespace ernstfall

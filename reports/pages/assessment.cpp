@@ -72,14 +72,15 @@ Text repeats_text(const Assessment& assessment) {
           {CountValue{assessment.loss_known}, NumberValue{100 * (1 - std::pow(0.05, 1 / n)), 0}}};
 }
 
-// "None was seen" means little without the number of untested faults.
+// "None" needs a run of every fault, and the look of `check` at what the faults do not touch.
 Text no_single_points(const Assessment& assessment) {
   const auto untested = static_cast<std::size_t>(
       std::ranges::count_if(assessment.needs, [](const NeedResult& result) {
         return !result.need.is_pair() && result.outcome == NeedOutcome::untested;
       }));
-  if (untested == 0) return Msg::assess_no_single_points;
-  return {Msg::assess_no_single_points_yet, {CountValue{untested}}};
+  if (untested > 0) return {Msg::assess_no_single_points_yet, {CountValue{untested}}};
+  return assessment.settings.survey ? Msg::assess_no_single_points
+                                    : Msg::assess_single_points_unsought;
 }
 
 Text other_runs_text(const Assessment& assessment) {

@@ -60,9 +60,11 @@ Cell check_line(const LintReport& check) {
       Text(Msg::glance_findings, {CountValue{check.count(State::found, LintSeverity::error)},
                                   CountValue{check.count(State::found, LintSeverity::warning)},
                                   CountValue{check.count(State::unknown)}}));
-  for (const LintOutcome& one : check.outcomes)
-    if (one.state == State::found && one.severity == LintSeverity::error)
-      line.notes.push_back(labelled(one.rule->id, one.rule->title));
+  // Some warnings can cost the data in a way that no copy shows, so each is named.
+  for (const LintSeverity severity : {LintSeverity::error, LintSeverity::warning})
+    for (const LintOutcome& one : check.outcomes)
+      if (one.state == State::found && one.severity == severity)
+        line.notes.push_back(labelled(one.rule->id, one.rule->title));
   return line;
 }
 
@@ -86,12 +88,16 @@ Finding class_finding(const Assessment& assessment) {
           needs_nobody ? Text(Msg::run_class_data_ha_unattended) : class_meaning(value)};
 }
 
+Part nodes_picture(const Assessment& assessment, const Argv& single_points, const View& view) {
+  if (assessment.path.hops.empty()) return Paragraph();
+  return path_picture(assessment.path, pluck(assessment.nodes, &NodeCost::node), single_points,
+                      view.language);
+}
+
 Section glance_section(const Assessment& assessment, const View& view) {
   const Argv single = glance::single_nodes(assessment);
   Section section{{}, {Paragraph{sentences(assessment.why), Weight::lead}}};
-  if (!assessment.path.hops.empty())
-    section.parts.emplace_back(path_picture(
-        assessment.path, pluck(assessment.nodes, &NodeCost::node), single, view.language));
+  section.parts.push_back(nodes_picture(assessment, single, view));
   Table nodes = glance::nodes_table(assessment, single);
   if (view.brief()) nodes.title = Msg::loss_title;
   section.parts.emplace_back(std::move(nodes));

@@ -1,4 +1,6 @@
 // limits: the page of `limits`: the tightest first, then the alerts, then what is not known.
+#include "reports/pages/limits.h"
+
 #include <cmath>
 
 #include "harness/analysis/limits/exporter.h"
@@ -93,10 +95,6 @@ Text limit_name(const Limit& row) {
   return labelled(row.node, row.name());
 }
 
-bool has_late_alert(const Limit& row) {
-  return row.alerts && !row.alerts->is_in_time();
-}
-
 template <typename Is>
 CountValue limits_that(const LimitsReport& report, Is is) {
   return {static_cast<std::uint64_t>(std::ranges::count_if(report.limits, is))};
@@ -112,10 +110,14 @@ Finding limits_finding(const LimitsReport& report) {
       {inner(first.name()), first.node,
        inner(with_note({Msg::lim_share_used, {inner(used_text(first))}}, days_left_text(first))),
        known, CountValue{report.limits.size()}});
+  const Risks risks = risks_of_limits(report.limits, report.read_utc);
+  const Risk* const alerts = find_by(risks, &Risk::weight, RiskWeight::no_alert);
   if (first.is_short())
     return {Tone::bad,
             first.state() == Headroom::tight ? Msg::lim_word_tight : Msg::lim_word_exceeded,
-            meaning};
+            sentences(meaning, alerts != nullptr ? alerts->what : Text())};
+  if (alerts != nullptr)
+    return {Tone::between, Msg::lim_word_no_alert, sentences(alerts->what, meaning)};
   if (!report.unread.empty()) return {Tone::unclear, Msg::lim_word_unknown, meaning};
   return {Tone::good, Msg::lim_word_room, meaning};
 }
@@ -224,7 +226,7 @@ Section limits_table(const LimitsReport& report) {
 Text alerts_summary(const LimitsReport& report) {
   const CountValue judged =
       limits_that(report, [](const Limit& row) { return row.alerts.has_value(); });
-  const CountValue late = limits_that(report, has_late_alert);
+  const CountValue late = limits_that(report, &Limit::has_late_alert);
   const CountValue unknown = limits_that(report, [](const Limit& row) {
     return !row.alerts && row.limit && !row.is_bound && !metrics_of(row.resource).empty();
   });
@@ -286,6 +288,28 @@ Section what_is_missing(const LimitsReport& report) {
 }
 
 }  // namespace
+
+Table headroom_table(const std::vector<Limit>& limits) {
+  Table table{{},
+              {{Msg::lim_col_resource},
+               {Msg::lim_col_state, false, Column::verdict},
+               {Msg::lim_col_today},
+               {Msg::lim_col_limit},
+               {Msg::status_col_used},
+               {Msg::status_col_alert}}};
+  table.is_main = true;
+  for (const Limit& row : limits) {
+    if (!row.limit || (table.rows.size() >= kLimitBars && !row.is_short())) continue;
+    const bool is_late = row.has_late_alert();
+    table.rows.push_back(
+        {limit_name(row), state_cell(row), level_words(row, row.today), level_words(row, row.limit),
+         with_notes(used_text(row), {days_left_text(row)}),
+         row.alerts ? Cell(is_late ? Msg::status_alert_late : Msg::status_alert_in_time,
+                           is_late ? Tone::bad : Tone::good)
+                    : Cell(Text(Msg::unknown))});
+  }
+  return table;
+}
 
 Document page_of(const LimitsReport& report, const View& view) {
   Document page;

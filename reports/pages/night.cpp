@@ -11,10 +11,6 @@
 namespace ernstfall {
 namespace {
 
-Text users_sentence(const NightReport& night) {
-  return night.users ? Text(Msg::ni_users_at_end, {inner(night_users_text(night))}) : Text();
-}
-
 // Each command on a line of its own, so that it can be pasted.
 Items how_to_accept(const NightReport& night) {
   std::vector<Text> names;
@@ -63,13 +59,7 @@ Section ran_section(const NightReport& night) {
                           DurationValue{run.duration_s * 1000},
                           Link{"../" + run.run_id + "/report.html", run.run_id}});
   }
-  Section section{Msg::ni_ran, {std::move(table)}};
-  if (!night.runs.empty())
-    section.parts.emplace_back(
-        Paragraph{{}, Weight::small, Link{"overview.html", Msg::ni_all_details}});
-  section.parts.emplace_back(
-      Paragraph{{}, Weight::small, Link{"../trend-" + night.cluster + ".html", Msg::ni_trend}});
-  return section;
+  return {Msg::ni_ran, {std::move(table)}};
 }
 
 // Most scenarios share one reason, which the console says once.
@@ -108,13 +98,9 @@ Document page_of(const NightReport& night, const View& view) {
   Document page;
   page.title = night_name(night);
   page.about = {{{}, UtcValue{night.started_utc}}};
-  page.finding = {tone_of(night.outcome), words_for(night.outcome), night_headline(night)};
+  page.finding = night_finding(night);
   Section head;
-  if (night.are_users_harmed())
-    page.finding = {Tone::alarm, Msg::ni_word_outage,
-                    sentences(users_sentence(night), night_headline(night))};
-  else
-    head.parts.emplace_back(Paragraph{users_sentence(night)});
+  if (!night.are_users_harmed()) head.parts.emplace_back(Paragraph{night_users_sentence(night)});
   head.parts.emplace_back(Paragraph{night_users_evidence(night)});
   if (night.are_users_harmed())
     head.parts.emplace_back(Paragraph{night_to_do(night), Weight::lead});

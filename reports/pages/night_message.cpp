@@ -67,6 +67,14 @@ void add_findings(const NightReport& night, bool errors, std::vector<Concern>& a
                      one.is_new});
 }
 
+void add_risks(const NightReport& night, std::vector<Concern>& all) {
+  for (const Risk& risk : where(night.risks, is_news))
+    all.push_back({words_for(risk.weight),
+                   {Msg::risk_to_do, {inner(risk.to_do)}},
+                   contains(night.new_risks, risk.subject),
+                   true});
+}
+
 // The most urgent first.
 std::vector<Concern> concerns_of(const NightReport& night) {
   std::vector<Concern> all;
@@ -92,6 +100,7 @@ std::vector<Concern> concerns_of(const NightReport& night) {
                    .to_do = cure_of_early_end(night),
                    .follows_from_harm = true});
   if (!night.shortages.empty()) all.push_back({Msg::lim_night_title, Msg::notice_do_read});
+  add_risks(night, all);
   add_findings(night, false, all);
   for (const NightRun& one : night.runs)
     if (one.run.verdict == RunVerdict::inconclusive)
@@ -138,6 +147,10 @@ std::vector<Text> lines_of(const NightReport& night) {
     if (!line.empty()) add_once(lines, line);
   };
   add(night_users_evidence(night));
+  // Bad news of long standing must not push tonight's out of a short message.
+  const bool leads = night.outcome <= NightOutcome::idle && !night.are_users_harmed() &&
+                     !night.risks.empty() && night.risks.front().weight >= RiskWeight::no_alert;
+  if (leads) add(night.risks.front().what);
   add(night_headline(night));
   add(night_ended_text(night));
   // The reason for a skipped test is no news to somebody whose users are cut off.
@@ -149,6 +162,8 @@ std::vector<Text> lines_of(const NightReport& night) {
   for (const NightRun& one : night.runs)
     if (one.run.verdict != RunVerdict::pass && !one.run.rehearsal) add(run_line(one.run));
   for (const Text& line : night_error_texts(night, true)) add(line);
+  if (!night.risks.empty() && is_news(night.risks.front()) && !night.are_users_harmed())
+    add(night.risks.front().what);
   if (!night.ended_by && has_tested_nothing(night))
     for (const NightPassedOver& one : night.passed_over)
       add(labelled(one.scenario, with_note(words_for(one.reason), one.detail)));
@@ -167,8 +182,9 @@ Text night_gist(const NightReport& night) {
   Text news = all.empty() ? Text() : all.front().label;
   if (night.are_users_harmed() && !all.empty() && all.front().follows_from_harm) news = {};
   if (all.empty() && !night.are_users_harmed())
-    news =
-        night.users && !night.users->are_served() ? Msg::notice_tests_passed : Msg::notice_all_well;
+    news = !night.risks.empty() || (night.users && !night.users->are_served())
+               ? Msg::notice_tests_passed
+               : Msg::notice_all_well;
   return clauses(night_users_text(night), news);
 }
 

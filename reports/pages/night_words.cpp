@@ -190,6 +190,28 @@ Text night_headline(const NightReport& night) {
                    outcome_headline(night));
 }
 
+Text night_users_sentence(const NightReport& night) {
+  return night.users ? Text(Msg::ni_users_at_end, {inner(night_users_text(night))}) : Text();
+}
+
+// Only an outage, or a test that has left something behind, comes before the worst risk.
+Finding night_finding(const NightReport& night) {
+  Finding finding{tone_of(night.outcome), words_for(night.outcome), night_headline(night)};
+  if (night.are_users_harmed())
+    return {Tone::alarm, Msg::ni_word_outage,
+            sentences(night_users_sentence(night), finding.meaning)};
+  if (night.risks.empty() || night.ended_utc.empty() || night.outcome == NightOutcome::dirty)
+    return finding;
+  const Risk& worst = night.risks.front();
+  const bool is_serious = worst.weight >= RiskWeight::no_alert;
+  finding.meaning =
+      is_serious ? sentences(worst.what, finding.meaning) : sentences(finding.meaning, worst.what);
+  if (finding.tone != Tone::good) return finding;
+  finding.tone = Tone::between;
+  if (is_serious) finding.word = Msg::risk_word;
+  return finding;
+}
+
 Text night_ended_text(const NightReport& night) {
   if (!night.ended_by) return {};
   const bool began = !night.runs.empty();
@@ -251,6 +273,13 @@ std::vector<Text> night_news_texts(const NightReport& night, NewsFor place) {
   for (const NightRun& run : night.runs)
     if (run.has_new_loss()) news.push_back({Msg::ni_new_loss, {inner(night_loss_text(run.run))}});
   if (!night.move.empty()) news.push_back(night.move);
+  // The worst one stands in the headline, and the runs of this night speak for themselves.
+  for (const Risk& risk : night.risks)
+    if (is_news(risk) && &risk != night.risks.data() && contains(night.new_risks, risk.subject) &&
+        std::ranges::none_of(night.runs, [&risk](const NightRun& one) {
+          return one.is_bad() && one.run.run_id == risk.run_id;
+        }))
+      news.push_back(risk.what);
   // A night that died has had a message of its own, or is among the undelivered.
   if (night.night_before_cut && place != NewsFor::message) news.emplace_back(Msg::ni_before_cut);
   for (const std::string& run : night.finished) news.push_back({Msg::ni_finished_pending, {run}});

@@ -255,14 +255,20 @@ Document page_of(const RunReport& report, const View& view) {
 }
 
 Status write_reports(const std::filesystem::path& run_folder, const RunReport& report,
-                     const History& history, Language language) {
+                     const History& history, Language language,
+                     const std::filesystem::path& status_page) {
+  std::error_code ec;
+  const std::filesystem::path real = std::filesystem::canonical(run_folder, ec);
   ERNSTFALL_CHECK(write_file_atomic(run_folder / "result.json", render_json(report) + "\n"));
   ERNSTFALL_CHECK(write_file_atomic(run_folder / "junit.xml", render_junit(report)));
   ERNSTFALL_CHECK(
       write_file_atomic(run_folder / "report.md", render(report, {Format::markdown, language})));
-  return write_file_atomic(
-      run_folder / "report.html",
-      render(report, {.format = Format::html, .language = language, .history = &history}));
+  return write_file_atomic(run_folder / "report.html",
+                           render(report, {.format = Format::html,
+                                           .language = language,
+                                           .folder = real,
+                                           .history = &history,
+                                           .status_page = status_page}));
 }
 
 }  // namespace ernstfall

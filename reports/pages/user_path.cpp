@@ -24,7 +24,7 @@ class PathPicture {
     for (const std::string& node : nodes_) draw_node(node, height);
     for (std::size_t row = 0; row < hops_.size(); ++row) draw_hop(row);
     return fmt::format(
-        R"(<div class="path"><svg role="img" aria-label="{}" width="{}" height="{}">{}{}</svg></div>)",
+        R"(<div class="path"><svg role="img" aria-label="{0}" width="{1}" viewBox="0 0 {1} {2}">{3}{4}</svg></div>)",
         escape_html(say(language_, Msg::path_title)), kLabels + (kColumn * nodes_.size()), height,
         back_, marks_);
   }

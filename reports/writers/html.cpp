@@ -49,8 +49,10 @@ class DocumentHtml {
     const Drawing* const drawing = drawing_of(document);
     if (drawing != nullptr) html += embedded::uplot_package_dist_uPlot_min_css;
     html += embedded::assets_report_css;
-    html += fmt::format("</style></head><body{}><main>", document.wide ? " class=\"wide\"" : "") +
-            header(document);
+    const char* const css = document.wide       ? " class=\"wide\""
+                            : document.is_dense ? " class=\"dense\""
+                                                : "";
+    html += fmt::format("</style></head><body{}><main>", css) + header(document);
     for (const Section& one : document.sections) html += section(one);
     html += "</main><footer>" + sentence(document.footer) + "</footer>";
     if (drawing != nullptr) html += scripts(*drawing);
@@ -274,6 +276,7 @@ class DocumentHtml {
     std::string about;
     for (const auto& [name, value] : document.about)
       about += (about.empty() ? " " : " · ") + (name.empty() ? "" : word(name) + " ") + word(value);
+    if (document.home) about += " · " + link(*document.home);
     return html_tag("header", "",
                     html_tag("div", "brand", "<b>Ernstfall</b>" + about) +
                         html_tag("h1", "", word(document.title)) + finding(document.finding));

@@ -2,8 +2,8 @@
 #include <benchmark/benchmark.h>
 #include <sys/resource.h>
 
-#include "harness/analysis/overview/overview.h"
-#include "harness/analysis/trend/trend.h"
+#include "harness/analysis/status/status.h"
+#include "harness/analysis/table/read_rows.h"
 #include "harness/execution/run/run_folder.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_nights.h"
@@ -25,14 +25,20 @@ void write_kept_runs(const std::filesystem::path& runs, int count) {
 }
 
 std::string overview_page(const std::filesystem::path& runs) {
-  return render(read_overview({runs}, mocks::nights_catalogue()).value(), {Format::html});
+  return render(report_of_runs(read_overview({runs}, mocks::nights_catalogue()).value()),
+                {Format::html});
 }
 
 // What a nightly run does with the runs that it finds.
-std::string trend_page(const std::filesystem::path& runs) {
+std::string status_page(const std::filesystem::path& runs) {
   benchmark::DoNotOptimize(unhealed_runs(runs, "homelab"));
   const RunTable past = Memory::open(runs).value().recall("homelab").value();
-  return render(trend_of(past, past.runs.at(0).started_utc), {Format::html});
+  const auto rows_of = [](const auto& folders) {
+    return rows_of_folders(folders, mocks::nights_catalogue());
+  };
+  return render(
+      status_of({.table = past, .now_utc = past.runs.at(0).started_utc, .rows_of = rows_of}),
+      {Format::html});
 }
 
 // The time is that of a later look. The memory is the peak of the whole program, so run one case.
@@ -52,7 +58,7 @@ void sizes(benchmark::internal::Benchmark* bench) {
   bench->Arg(30)->Arg(365)->Arg(3650)->Iterations(1)->Unit(benchmark::kMillisecond);
 }
 BENCHMARK_CAPTURE(kept_runs, report, overview_page)->Apply(sizes);
-BENCHMARK_CAPTURE(kept_runs, night, trend_page)->Apply(sizes);
+BENCHMARK_CAPTURE(kept_runs, night, status_page)->Apply(sizes);
 
 }  // namespace
 }  // namespace ernstfall

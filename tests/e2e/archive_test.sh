@@ -67,7 +67,7 @@ bare_system() { # SUITE
   echo 'guards: {settle_before_cut: 0s, rely_on_power_control: true}' >>"$home/home.yaml"
 }
 
-night() { check "a night" says '^GOOD' "$unpacked night --cluster home.yaml --yes"; }
+night() { check "a night" says '^(GOOD|AT RISK)' "$unpacked night --cluster home.yaml --yes"; }
 power_cut() {
   check "a power cut" says '^VIOLATED' "$unpacked run kill-prod --cluster home.yaml --yes" &&
     check "finds the loss" json_has "$home/runs/latest/result.json" '.rpo.lost > 0' .why
@@ -116,7 +116,7 @@ with_systemd() {
       --identity id --known-hosts known_hosts
     test -s home.yaml"
   check "its unit runs a night beside Prometheus" on_node dash \
-    'systemctl start ernstfall-night@home && grep GOOD /var/lib/ernstfall/home/*-night/night.md'
+    'systemctl start ernstfall-night@home && grep "Every scenario passed" /var/lib/ernstfall/home/*-night/night.md'
 }
 
 for case in "$@"; do $case; done

@@ -76,7 +76,7 @@ prod_returns() {
 
 day_after() {
   check "a night is good, and tells the move" \
-    answers 0 'GOOD.*mirror has been Primary since 2.*failback to prod' night --yes
+    answers 0 '(GOOD|AT RISK).*mirror has been Primary since 2.*failback to prod' night --yes
   check "limits knows where the volume is" answers '[01]' /srv/cloud limits
   check "kill-prod is refused" answers 69 'Primary is mirror now' run kill-prod --yes
 }

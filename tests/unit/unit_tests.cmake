@@ -99,7 +99,7 @@ unit_tests(load 90 ernstfall_load ernstfall_verdict ernstfall_mocks)
 unit_tests(verdict 5 ernstfall_verdict)
 unit_tests(analysis 30 ernstfall_reports ernstfall_process
            FOLDERS analysis/assess analysis/overview analysis/table analysis/compare analysis/gate analysis/night
-                   analysis/plan analysis/run analysis/suite analysis/trend)
+                   analysis/plan analysis/run analysis/status analysis/suite analysis/trend)
 unit_tests(reports 40 ernstfall_reports ernstfall_process LONG SuiteFolders.*)
 unit_tests(faults 110 ernstfall_faults ernstfall_process)
 unit_tests(node_scripts 400 ernstfall_faults ernstfall_process TIER default LOAD machine)

@@ -276,10 +276,25 @@ void take_counted(Assessment& assessment, const Rows& runs) {
   }
 }
 
+// Takes them out of `runs`. One that cannot be read may have been made on anything, so it stays.
+std::vector<RunFinding> take_outdated(Rows& runs, const Installed& today) {
+  const auto is_outdated = [&today](const Row& run) {
+    return run->problem.empty() && !today.is_that_of(*run);
+  };
+  std::vector<RunFinding> outdated;
+  for (const Row& run : where(runs, is_outdated))
+    outdated.push_back({Verdict::unknown, Msg::assess_outdated, run});
+  std::erase_if(runs, is_outdated);
+  return outdated;
+}
+
 }  // namespace
 
-Result<Assessment> assess_runs(const Rows& runs, const AssessSettings& settings) {
-  ERNSTFALL_TRY(const Cluster cluster, assessed_cluster(runs, settings.survey.get()));
+Result<Assessment> assess_runs(const Rows& given, const AssessSettings& settings) {
+  ERNSTFALL_TRY(const Cluster cluster, assessed_cluster(given, settings.survey.get()));
+  Rows runs = given;
+  const std::vector<RunFinding> outdated =
+      settings.installed ? take_outdated(runs, *settings.installed) : std::vector<RunFinding>();
   ERNSTFALL_TRY(const std::vector<FaultNeed> needs, needs_of(cluster));
   const Rows counting = counted(runs, CountedFor::assessment);
   // A broken invariant counts, whatever else is wrong with the run.
@@ -288,6 +303,7 @@ Result<Assessment> assess_runs(const Rows& runs, const AssessSettings& settings)
   assessment.cluster = cluster.name;
   assessment.settings = settings;
   assessment.left_out = left_out(runs, CountedFor::assessment);
+  assessment.left_out.insert(assessment.left_out.end(), outdated.begin(), outdated.end());
   for (const FaultNeed& need : needs) assessment.needs.push_back(result_of_need(need, runs));
   assessment.everyday = everyday_results(whole, cluster);
   take_counted(assessment, counting);
@@ -301,6 +317,8 @@ Result<Assessment> assess_runs(const Rows& runs, const AssessSettings& settings)
     assessment.why = {Msg::limit_docker};
   }
   if (assessment.has_faults()) note_untested_events(assessment);
+  if (!outdated.empty())
+    assessment.why.push_back({Msg::why_outdated, {CountValue{outdated.size()}}});
   assessment.year = year_of(assessment, cluster);
   find_single_points(assessment, cluster);
   find_gaps(assessment, cluster, counting);

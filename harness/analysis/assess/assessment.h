@@ -16,6 +16,7 @@
 
 #include "harness/analysis/assess/node_cost.h"
 #include "harness/analysis/assess/year.h"
+#include "harness/analysis/table/installed.h"
 #include "harness/analysis/table/row.h"
 #include "harness/execution/path/path.h"
 #include "harness/foundation/core/exit_code.h"
@@ -207,6 +208,8 @@ struct AssessSettings {
   std::optional<YearConfig> year = {};  // none: that of the newest run's cluster file
   std::vector<JournalCount> journals = {};
   std::shared_ptr<const Survey> survey = {};  // none: there are only runs
+  // Runs on anything else are left out. None: the caller has chosen the runs.
+  std::optional<Installed> installed = {};
 };
 
 struct Assessment {
@@ -245,7 +248,7 @@ struct Assessment {
 
 // Pure. The survey defines the cluster, or else the newest run. Errc::usage: there is neither, or the
 // runs are of several clusters.
-Result<Assessment> assess_runs(const Rows& runs, const AssessSettings& settings);
+Result<Assessment> assess_runs(const Rows& given, const AssessSettings& settings);
 ExitCode exit_code_for(const Assessment& assessment);
 
 }  // namespace ernstfall

@@ -43,22 +43,34 @@ Takeover rehearsed_takeover(const Row& rehearsal) {
   return takeover;
 }
 
-// Empty: nothing promotes the standby. None: that is not known.
-std::optional<Text> promoter_of(const Survey& survey) {
+struct Promoter {
+  Text name = {};  // empty: there is none, unless that is unknown
+  Text why_unknown = {};
+};
+
+// A cluster manager that runs only on the Primary is lost with it.
+Promoter promoter_of(const Survey& survey, const std::string& primary) {
   if (const auto own = survey.cluster.takeover_after)
-    return *own > Nanos() ? Text(Msg::cost_own_automation) : Text();
+    return {*own > Nanos() ? Text(Msg::cost_own_automation) : Text()};
   if (survey.cluster.serves_from_pods() && survey.cluster.drbd &&
       survey.cluster.drbd->mount.empty())
-    return Text("Kubernetes");
-  const std::vector<outage::Member> copies =
-      where(survey.check->situation.state.members, &outage::Member::has_copy);
-  for (const outage::Member& member : copies)
-    if (!member.manager.empty()) return Text(member.manager);
-  if (copies.empty() || !std::ranges::all_of(copies, &outage::Member::is_up)) return std::nullopt;
-  return Text();
+    return {"Kubernetes"};
+  const auto standbys =
+      where(survey.check->situation.state.members, [&primary](const outage::Member& member) {
+        return member.has_copy && member.node != primary;
+      });
+  for (const outage::Member& member : standbys)
+    if (!member.manager.empty()) return {member.manager};
+  for (const outage::Member& member : standbys)
+    if (member.may_promote && !member.may_promote->empty())
+      return {.why_unknown = {Msg::cost_may_promote, {member.may_promote->front(), member.node}}};
+  const auto is_read = [](const outage::Member& one) { return one.is_up() && one.may_promote; };
+  if (standbys.empty() || !std::ranges::all_of(standbys, is_read))
+    return {.why_unknown = Msg::cost_manager_unread};
+  return {};
 }
 
-TimeCost time_of_primary(const Takeover& takeover, const std::optional<Text>& promoter) {
+TimeCost time_of_primary(const Takeover& takeover, const Promoter& promoter) {
   if (!takeover.may_not_start.empty())
     return {Basis::predicted, Until::person, Msg::cost_person_repairs, takeover.may_not_start};
   if (!takeover.why_impossible.empty())
@@ -69,12 +81,12 @@ TimeCost time_of_primary(const Takeover& takeover, const std::optional<Text>& pr
             .mend = GapOption{Msg::opt_mend_standby, Msg::opt_reading_cost}};
   const Text length = takeover.ms ? Text(Msg::cost_takeover_alone, {roughly(*takeover.ms)})
                                   : Text(Msg::cost_takeover_unknown, {inner(takeover.why_unknown)});
-  if (!promoter) return unknown_time(clauses(Msg::cost_manager_unread, length));
-  if (promoter->empty() && !takeover.ms)
+  if (!promoter.why_unknown.empty()) return unknown_time(clauses(promoter.why_unknown, length));
+  if (promoter.name.empty() && !takeover.ms)
     return {Basis::predicted, Until::person, Msg::cost_person,
             clauses(Msg::cost_no_manager, length)};
   if (!takeover.ms) return unknown_time(length);
-  if (promoter->empty())
+  if (promoter.name.empty())
     return {Basis::predicted,
             Until::person,
             {Msg::cost_person_and, {roughly(*takeover.ms)}},
@@ -82,7 +94,7 @@ TimeCost time_of_primary(const Takeover& takeover, const std::optional<Text>& pr
             takeover.ms};
   return {Basis::predicted,
           Until::by_itself,
-          {Msg::cost_manager_and, {roughly(*takeover.ms), inner(*promoter)}},
+          {Msg::cost_manager_and, {roughly(*takeover.ms), inner(promoter.name)}},
           {},
           takeover.ms};
 }
@@ -151,14 +163,15 @@ TimeCost predict_time(const std::string& node, const std::string& primary, const
   using namespace node_prediction;
   const Takeover takeover = rehearsed_takeover(rehearsal);
   if (survey == nullptr)
-    return node == primary && rehearsal ? time_of_primary(takeover, std::nullopt)
-                                        : unknown_time(Msg::cost_not_checked);
+    return node == primary && rehearsal
+               ? time_of_primary(takeover, {.why_unknown = Msg::cost_manager_unread})
+               : unknown_time(Msg::cost_not_checked);
   const NodeLoss* const loss = find_by(survey->check->losses, &NodeLoss::node, node);
   const bool has_path = loss != nullptr && survey->cluster.service;
   if (has_path && node != primary && has_other_way_in(*survey, node))
     return unknown_time(Msg::cost_second_ingress);
   if (auto lasting = has_path ? lasting_outage(*loss) : std::nullopt) return std::move(*lasting);
-  if (node == primary) return time_of_primary(takeover, promoter_of(*survey));
+  if (node == primary) return time_of_primary(takeover, promoter_of(*survey, primary));
   return has_path ? passing_outage(*loss, survey->check->path) : unknown_time(Msg::cost_no_path);
 }
 

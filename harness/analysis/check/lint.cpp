@@ -220,6 +220,7 @@ LintReport lint(const ClusterFacts& facts, const LintChoice& choice) {
 void add_trial(LintReport& report, const TriedVersion& tried) {
   if (!report.facts) return;
   ClusterFacts facts = *report.facts;
+  facts.target.was_tried = true;
   facts.target.tried_image = tried.image;
   const Nanos took = report.took;
   report = lint(facts, {.for_upgrade = true, .target = facts.target});

@@ -5,6 +5,7 @@
 #include "harness/analysis/check/outage_state.h"
 #include "harness/execution/facts/containers.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/drbd/managers.h"
 #include "harness/input/cluster/node_names.h"
 #include "harness/input/kubernetes/objects.h"
 #include "harness/input/kubernetes/pod_owners.h"
@@ -221,6 +222,12 @@ void add_pods(const ClusterFacts& facts, const NodeFacts* host, Member& member, 
     member.kubelet = outage::Kubelet::stopped;
 }
 
+std::optional<Argv> scripted_failovers_on(const NodeFacts& host) {
+  const Fact<Argv> units = unit_names(host, "running-units").or_none();
+  if (!units) return std::nullopt;
+  return where(*units, [](const std::string& unit) { return contains(kScriptedFailovers, unit); });
+}
+
 std::optional<bool> is_reached(const NodeFacts& entry, const Node& node) {
   std::optional<bool> reached;
   const Fact<Pairs> pings = pairs_of(entry, "pings");
@@ -271,6 +278,7 @@ void add_member(const ClusterFacts& facts, const std::string& node, outage::Stat
     member.reached_from = facts.second_look.locked_out.at(node);
   member.volume = worst.value_or(Volume::unknown);
   member.manager = unread.against_promotion.take("managers", first.manager());
+  if (host != nullptr) member.may_promote = scripted_failovers_on(*host);
   member.is_reached_by_entry = is_reached(facts.entry, *cluster.find_node(node));
   if (cluster.serves_from_pods() && !member.is_away())
     add_pods(facts, host, member, unread);

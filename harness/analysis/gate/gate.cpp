@@ -74,6 +74,17 @@ GatePart part_of_faults(const GateReport& gate) {
   return part;
 }
 
+GatePart part_of_failures(const GateScenario& one) {
+  if (!one.broken_invariants.empty())
+    return {Verdict::fail, {Msg::gate_unsafe, {one.name, join(one.broken_invariants, ", ")}}};
+  if (!one.newly_failed.empty())
+    return {Verdict::unknown,
+            {one.before.empty() ? Msg::gate_fails_alone : Msg::gate_fails_newly,
+             {one.name, join(one.newly_failed, ", ")}}};
+  if (one.awaits_repeat) return {Verdict::unknown, {Msg::gate_awaits_repeat, {one.name}}};
+  return {};
+}
+
 // Neither a check nor runs from before any change are a test of an upgrade.
 GatePart part_of_evidence(const GateReport& gate) {
   const GatePlan& plan = gate.plan;
@@ -94,8 +105,10 @@ std::vector<GatePart> tests_before_faults(const GateReport& gate) {
   return {part_of_check(gate), part_of_trial(gate), part_of_rehearsal(gate.rehearsal)};
 }
 
+// A failure under a fault is the worst news, so it leads.
 std::vector<GatePart> all_tests(const GateReport& gate) {
-  std::vector<GatePart> parts = tests_before_faults(gate);
+  std::vector<GatePart> parts = pluck(gate.plan.scenarios, part_of_failures);
+  std::ranges::copy(tests_before_faults(gate), std::back_inserter(parts));
   parts.push_back(part_of_faults(gate));
   parts.push_back(part_of_evidence(gate));
   return parts;
@@ -140,7 +153,9 @@ std::vector<Text> caveats_of(const GateReport& gate) {
 }  // namespace
 
 bool GateReport::is_held() const {
+  const auto is_unsafe = [](const GateScenario& one) { return !one.broken_invariants.empty(); };
   return worst_of_parts(tests_before_faults(*this)) != Verdict::pass ||
+         std::ranges::any_of(plan.scenarios, is_unsafe) ||
          (check.verdict() != LintOutcome::State::passed && check.rollout.empty());
 }
 
@@ -156,6 +171,11 @@ void judge_gate(GateReport& gate) {
   gate.why =
       tested == Verdict::fail ? sentences(gate.why, rollout.why) : sentences(rollout.why, gate.why);
   gate.caveats = caveats_of(gate);
+  // Whoever has a backup can go on, so the commands stay; a script must not.
+  if (gate.trial && gate.trial->verdict == Verdict::pass && gate.trial->rollback == Verdict::fail) {
+    gate.outcome = Verdict::fail;
+    gate.why = tested == Verdict::fail ? gate.why : sentences(Msg::gate_no_way_back, gate.why);
+  }
 }
 
 }  // namespace ernstfall

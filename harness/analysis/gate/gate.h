@@ -10,7 +10,7 @@
 
 #include "harness/analysis/check/lint.h"
 #include "harness/analysis/compare/comparison.h"
-#include "harness/analysis/gate/changes.h"
+#include "harness/analysis/table/run_table.h"
 #include "harness/analysis/table/select.h"
 
 namespace ernstfall {
@@ -23,6 +23,11 @@ struct GateScenario {
   std::vector<std::string> now = {};     // made on what is installed today
   std::size_t violated_before = 0;
   std::size_t violated_now = 0;
+  // Checks that have failed on what is installed today, even in a run that broke off.
+  Argv broken_invariants = {};
+  Argv newly_failed = {};  // others, which neither failed before nor are accepted
+  // Its last runs spoke against an earlier change, and it has not run since.
+  bool awaits_repeat = false;
 
   // With fewer earlier runs, a comparison could never end, for they cannot be made any more.
   bool has_base(std::size_t repeats) const;
@@ -40,8 +45,7 @@ struct GatePlan {
   std::optional<std::string> next_missing() const;
 };
 
-// `past`: the runs of this cluster, the oldest first.
-GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<RunSummary>& past,
+GatePlan plan_gate(const std::vector<Scenario>& scenarios, const RunTable& table,
                    const Installed& today, std::size_t repeats, const std::string& primary = {});
 
 struct GateRehearsal {
@@ -61,12 +65,6 @@ GateRehearsal rehearsal_for_gate(const RunSummary& run, GateRehearsal::State sta
 // The newest one with a result; State::none if there is none on what is installed today.
 GateRehearsal earlier_rehearsal(const std::vector<RunSummary>& past, const Installed& today);
 
-inline constexpr std::array<Named<Verdict>, 3> kGateVerdicts{{
-    {Verdict::pass, "open", Msg::gate_open},
-    {Verdict::fail, "shut", Msg::gate_shut},
-    {Verdict::unknown, "unknown", Msg::cmp_unknown},
-}};
-
 struct GateReport {
   std::string cluster;
   LintReport check;
@@ -80,6 +78,8 @@ struct GateReport {
   std::string cost;                            // of the runs that are still to make, in English
   std::optional<ComparisonReport> comparison;  // none: no scenario has runs on both sides
 
+  Risks risks;  // that stand, whatever is upgraded
+
   Verdict outcome = Verdict::unknown;
   Text why;
   std::vector<Text> caveats;  // what has to stand in the headline
@@ -89,7 +89,7 @@ struct GateReport {
   bool is_held() const;
 };
 // The worst of all parts decides, and a go ahead needs a test. Keeps the commands of the rollout
-// only if every test has passed.
+// only if every test has passed, or if all that is missing is a way back.
 void judge_gate(GateReport& gate);
 
 }  // namespace ernstfall

@@ -24,6 +24,12 @@ const ResourceType& type_of(Resource resource) {
   return kResourceTypes.at(static_cast<std::size_t>(resource));
 }
 
+std::optional<Resource> resource_named(std::string_view name) {
+  const ResourceType* const type = find_by(kResourceTypes, &ResourceType::name, name);
+  if (type == nullptr) return std::nullopt;
+  return static_cast<Resource>(type - kResourceTypes.data());
+}
+
 Text resource_text(std::string_view name, const std::string& place) {
   const ResourceType* type = find_by(kResourceTypes, &ResourceType::name, name);
   return sentences(type == nullptr ? Text(name) : Text(type->words), place);
@@ -60,6 +66,29 @@ void put_tightest_first(std::vector<Limit>& limits) {
   std::ranges::stable_sort(limits, {}, [](const Limit& one) {
     return std::pair(one.state(), -one.used_share().value_or(0));
   });
+}
+
+Risks risks_of_limits(const std::vector<Limit>& limits, const std::string& read_utc) {
+  Risks risks;
+  for (const Limit& row : where(limits, &Limit::is_short))
+    risks.push_back({RiskWeight::short_of_room,
+                     fmt::format("limit:{}:{}:{}", row.node, type_of(row.resource).name, row.place),
+                     {row.state() == Headroom::exceeded ? Msg::risk_exceeded : Msg::risk_tight,
+                      {row.node, inner(row.name())}},
+                     Msg::do_make_room,
+                     read_utc,
+                     Risk::Source::limits});
+  const CountValue late{where(limits, &Limit::has_late_alert).size()};
+  const CountValue judged{
+      where(limits, [](const Limit& row) { return row.alerts.has_value(); }).size()};
+  if (late.count > 0)
+    risks.push_back({RiskWeight::no_alert,
+                     "alerts",
+                     {Msg::lim_some_late, {late, judged}},
+                     Msg::do_add_alerts,
+                     read_utc,
+                     Risk::Source::limits});
+  return risks;
 }
 
 ExitCode exit_code_for(const LimitsReport& report) {

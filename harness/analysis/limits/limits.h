@@ -5,6 +5,7 @@
 
 #include <vector>
 
+#include "harness/analysis/risks/risk.h"
 #include "harness/analysis/verdict/capacity.h"
 #include "harness/foundation/core/exit_code.h"
 #include "harness/foundation/lang/messages.h"
@@ -33,6 +34,7 @@ struct ResourceType {
   bool grows;          // so that there are days left
 };
 const ResourceType& type_of(Resource resource);
+std::optional<Resource> resource_named(std::string_view name);
 Text resource_text(std::string_view name, const std::string& place);  // "data volume /srv/cloud"
 
 enum class LimitOrigin { kubelet, cgroup, size, search, unknown };
@@ -56,6 +58,9 @@ inline constexpr double kTightDays = 14;
 
 // Whether the program that evaluates a rule passes its alerts on.
 enum class Delivery { unknown, somebody, nobody };
+constexpr auto enum_names(Delivery /*delivery*/) {
+  return std::array{"unknown", "somebody", "nobody"};
+}
 
 // The first alert on one approach to a limit. One that reaches nobody stands here only if no other fires.
 struct FirstWarning {
@@ -109,6 +114,7 @@ struct Limit {
   std::optional<double> days_left() const;
   Headroom state() const;
   bool is_short() const { return state() <= Headroom::tight; }
+  bool has_late_alert() const { return alerts && !alerts->is_in_time(); }
   Text name() const { return resource_text(type_of(resource).name, place); }
 };
 
@@ -146,6 +152,7 @@ struct LimitsReport {
 };
 
 void put_tightest_first(std::vector<Limit>& limits);
+Risks risks_of_limits(const std::vector<Limit>& limits, const std::string& read_utc);
 ExitCode exit_code_for(const LimitsReport& report);
 
 }  // namespace ernstfall

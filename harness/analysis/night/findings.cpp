@@ -47,6 +47,7 @@ News NightFinding::news() const {
 
 void carry_findings(NightReport& night, const NightReport& before) {
   night.primary = before.primary;
+  night.risks = before.risks;
   night.findings = before.findings;
   for (NightFinding& one : night.findings) {
     one.is_new = false;

@@ -7,11 +7,12 @@
 namespace ernstfall {
 namespace {
 
-constexpr std::array<std::pair<News::About, std::string_view>, 4> kNewsPrefixes{
+constexpr std::array<std::pair<News::About, std::string_view>, 5> kNewsPrefixes{
     {{News::About::users, "users:"},
      {News::About::shortage, "headroom:"},
      {News::About::finding, "check:"},
-     {News::About::move, "primary:"}}};
+     {News::About::move, "primary:"},
+     {News::About::risk, "risk:"}}};
 
 }  // namespace
 

@@ -10,7 +10,7 @@
 namespace ernstfall {
 
 struct News {
-  enum class About : std::uint8_t { ending, scenario, users, shortage, finding, move };
+  enum class About : std::uint8_t { ending, scenario, users, shortage, finding, move, risk };
   About about = About::ending;
   // Which one: the name of the scenario, of the users' state, of the new Primary ...
   std::string subject = {};

@@ -84,9 +84,7 @@ bool NightRun::has_new_loss() const {
 }
 
 NightRun night_run(RunSummary run, const std::vector<RunSummary>& past) {
-  const auto earlier = newest(past, past.size(), [&run](const RunSummary& old) {
-    return old.scenario == run.scenario && had_primary(old, run.settings->primary);
-  });
+  const auto earlier = forerunners_of(run.scenario, past, run.settings->primary);
   const auto proofs = where(earlier, &RunSummary::counts);
   NightRun result;
   result.news = news_of(run, proofs.empty() ? nullptr : proofs.front());
@@ -208,6 +206,20 @@ News NightShortage::news() const {
           join(words_of(fmt::format("{} {} {}", node, resource, place)), ":")};
 }
 
+void take_risks(NightReport& night, Risks risks) {
+  night.new_risks.clear();
+  for (const Risk& risk : risks)
+    if (const Risk* const known = find_by(night.risks, &Risk::subject, risk.subject);
+        known == nullptr || known->weight < risk.weight)
+      night.new_risks.push_back(risk.subject);
+  night.risks = std::move(risks);
+}
+
+bool is_news(const Risk& risk) {
+  return risk.source != Risk::Source::check && risk.weight >= RiskWeight::no_alert &&
+         risk.weight != RiskWeight::short_of_room;
+}
+
 std::vector<News> bad_news(const NightReport& night) {
   using About = News::About;
   std::vector<News> news;
@@ -232,6 +244,8 @@ std::vector<News> bad_news(const NightReport& night) {
   if (could_not_even_rehearse(night)) add(About::scenario, kNightRehearsal, "not-possible");
   for (const NightShortage& one : night.shortages) news.push_back(one.news());
   for (const NightFinding& one : night.findings) news.push_back(one.news());
+  for (const Risk& risk : where(night.risks, is_news))
+    add(About::risk, fmt::format("{}:{}", risk.subject, name_of(risk.weight)));
   if (!night.move.empty()) add(About::move, night.primary);
   std::ranges::sort(news);
   return news;

@@ -16,6 +16,7 @@
 
 #include "harness/analysis/night/news.h"
 #include "harness/analysis/night/plan.h"
+#include "harness/analysis/risks/risk.h"
 #include "harness/analysis/table/select.h"
 #include "harness/execution/facts/users.h"
 #include "harness/foundation/core/exit_code.h"
@@ -119,6 +120,8 @@ struct NightReport {
   bool was_checked = false;
   std::vector<NightFinding> findings;
   std::vector<std::string> unknown_rules;
+  Risks risks;                         // all that stand at its end; they leave `outcome` alone
+  std::vector<std::string> new_risks;  // the subjects of those that are new or worse
   std::vector<NightPassedOver> passed_over;
   std::vector<SettingChange> changes;  // since the last run before this night
   std::string night_before;            // empty: there is none
@@ -171,6 +174,10 @@ void judge_killed_night(NightReport& night, const Text& why);
 std::vector<std::string> slower_scenarios(const NightReport& night);
 // Those whose fault the cluster used to survive, and no longer does.
 std::vector<std::string> no_longer_survived(const NightReport& night);
+// Sets `risks` and `new_risks`.
+void take_risks(NightReport& night, Risks risks);
+// Those that a night tells as risks, because neither its findings nor its shortages do.
+bool is_news(const Risk& risk);
 std::vector<News> bad_news(const NightReport& night);  // sorted
 ExitCode exit_code_for(const NightReport& night);
 

@@ -91,6 +91,8 @@ void json_fields(JsonFields& fields, NightReport& night) {
   fields("checked", night.was_checked);
   fields("findings", night.findings, night_finding_fields);
   fields("unknown_rules", night.unknown_rules);
+  fields("risks", night.risks);
+  fields("new_risks", night.new_risks);
   fields("passed_over", night.passed_over, passed_over_fields);
   fields("changes", night.changes);
   told_field(fields, night.told);

@@ -76,19 +76,24 @@ NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past)
 std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
                                    const std::vector<RunSummary>& past, const NightBudget& budget,
                                    const NightChoice& choice) {
-  const Versions today = newest_versions(past);
+  const Installed today = Installed::last_seen_in(past);
   std::vector<NightTurn> turns;
   for (const Scenario& scenario : scenarios)
     if ((is_night_rehearsal(scenario) && !scenario.threshold) ||
         choice.takes(scenario, budget.is_set()))
       turns.push_back(turn_of(scenario, past));
-  // All runs inform the cost, but only those with today's scenario and versions are proof.
-  for (NightTurn& turn : turns)
+  // All runs inform the cost, but only those of today's scenario and inventory are proof.
+  std::map<const Scenario*, std::string> last_result;
+  for (NightTurn& turn : turns) {
     if (const auto proven = proofs_of(*turn.scenario, past, today); !proven.empty())
       turn.last_proof = proven.back()->started_utc;
-  // Rehearsals come first, then what was never proven, then the oldest proof.
-  std::ranges::stable_sort(turns, [](const NightTurn& a, const NightTurn& b) {
-    return a.rehearses() != b.rehearses() ? a.rehearses() : a.last_proof < b.last_proof;
+    if (const RunSummary* const last = newest_proof(past, turn.scenario->name))
+      last_result[turn.scenario] = last->started_utc;
+  }
+  // Rehearsals come first, then what has no proof, then the oldest proof. Packages may change every
+  // night and void all proofs, so among those the scenario that has waited longest leads.
+  std::ranges::stable_sort(turns, {}, [&last_result](const NightTurn& turn) {
+    return std::tuple(!turn.rehearses(), turn.last_proof, last_result[turn.scenario]);
   });
   return turns;
 }

@@ -37,6 +37,7 @@ bool still_holds(const News& news, const NightReport& night) {
     case News::About::finding:  // a night that could not look carries it among its own
     case News::About::ending:
     case News::About::move:
+    case News::About::risk:
       break;
   }
   return false;

@@ -88,7 +88,8 @@ struct Member {
   bool is_synchronous = true;
   bool waits_at_boot = false;  // for a peer; what is ordered after DRBD cannot start meanwhile
   bool can_be_demoted = true;
-  std::string manager = {};  // "drbd-reactor", "pacemaker"
+  std::string manager = {};                  // "drbd-reactor", "pacemaker"
+  std::optional<Argv> may_promote = Argv();  // running kScriptedFailovers; none: not known
 
   Volume volume = Volume::unknown;
   Service service = Service::unknown;

@@ -152,6 +152,8 @@ Text with_cost(const Text& change, const Text& cost) {
 }
 
 void suggest_for_losses(RunReport& report, const Cluster& cluster, bool protocol_explains) {
+  // Both disks hold that damage, so no failover helps, and this comes before all other advice.
+  if (report.rpo.cuts.all().does_not_start > 0) report.next_steps.push_back(Msg::opt_no_zeros);
   if (report.rpo.lost + report.rpo.broken == 0) return;
   const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
                              report.blocks->lost.empty() && report.blocks->unaudited == 0;

@@ -131,7 +131,8 @@ void unclassify_strain(RunReport& report) {
   const auto is_loss = [](const ClassReason& reason) {
     return reason.rule.id == Msg::reason_nothing_lost && reason.verdict == Verdict::fail;
   };
-  if (report.cluster_class != ClusterClass::backup_like ||
+  if (report.cluster_class == ClusterClass::unsafe ||
+      report.cluster_class == ClusterClass::unknown ||
       std::ranges::any_of(report.faults, is_failure) ||
       std::ranges::any_of(report.class_reasons, is_loss))
     return;

@@ -127,6 +127,7 @@ RunRow row_of(const RunReport& report, const History& history) {
         check.verdict == Verdict::pass ? 0 : std::min(check.evidence.size(), kMostEvidenceInRow));
   take_recovery(row, report);
   row.rpo = report.rpo;
+  if (report.blocks) row.blocks_acknowledged = report.blocks->acknowledged;
   row.lost_data = lost_acknowledged_data(report);
   row.latencies = report.latencies;
   row.answers = answers_during_fault(report, history);
@@ -177,6 +178,12 @@ Rows counted(const Rows& runs, CountedFor judge) {
 
 Rows readable(const Rows& runs) {
   return where(runs, [](const Row& run) { return run->problem.empty(); });
+}
+
+std::vector<RunSummary> summaries_of(const Rows& runs) {
+  auto summaries = pluck(runs, [](const Row& run) -> RunSummary { return *run; });
+  std::ranges::stable_sort(summaries, {}, &RunSummary::started_utc);
+  return summaries;
 }
 
 std::vector<const Environment*> environments_of(const Rows& runs) {

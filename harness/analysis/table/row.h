@@ -87,6 +87,7 @@ struct RunRow : RunSummary {
 
   std::optional<Bounds> redundancy_ms;
   RpoResult rpo;
+  std::uint64_t blocks_acknowledged = 0;
   bool lost_data = false;  // acknowledged files or blocks
   std::vector<ProbeLatency> latencies;
   AnswersDuringFault answers;
@@ -125,6 +126,7 @@ std::optional<RunFinding> left_out(const Row& run, CountedFor judge = CountedFor
 std::vector<RunFinding> left_out(const Rows& runs, CountedFor judge = CountedFor::any_judge);
 Rows counted(const Rows& runs, CountedFor judge = CountedFor::any_judge);
 Rows readable(const Rows& runs);
+std::vector<RunSummary> summaries_of(const Rows& runs);             // the oldest first
 std::vector<const Environment*> environments_of(const Rows& runs);  // each once
 
 }  // namespace ernstfall

@@ -51,6 +51,7 @@ struct RowParts {
     fields("observed", outage.outage_observed);
     fields("ended_by_test_ms", outage.ended_by_test_ms);
     fields("recovered_by", outage.recovered_by);
+    fields("affected", outage.affected);
     fields("problem", outage.problem);
   }
   void operator()(JsonFields& fields, RunPhase& phase) const {
@@ -131,6 +132,7 @@ void row_fields(JsonFields& fields, RunRow& row) {
   fields("lone_hops", row.lone_hops);
   fields("redundancy_ms", row.redundancy_ms);
   fields("rpo", row.rpo, RowParts());
+  fields("blocks_acknowledged", row.blocks_acknowledged);
   fields("lost_data", row.lost_data);
   fields("latencies", row.latencies, RowParts());
   fields("answers", row.answers, RowParts());

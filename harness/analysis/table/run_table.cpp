@@ -125,7 +125,7 @@ Result<RunTable> Memory::recall(const std::string& cluster) {
   ERNSTFALL_TRY(const auto rows, file_.run("SELECT name, kind, settings, json FROM results "
                                            "WHERE cluster = ? ORDER BY started, name",
                                            {cluster}));
-  RunTable table{cluster};
+  RunTable table{.cluster = cluster, .gates = read_past_gates(runs_, cluster)};
   std::map<std::string, SharedSettings> settings;
   for (const SqlRow& row : rows) {
     const std::string& name = row[0];

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "harness/analysis/night/night.h"
+#include "harness/analysis/table/past_gate.h"
 #include "harness/analysis/table/past_threshold.h"
 #include "harness/analysis/table/sqlite.h"
 
@@ -19,6 +20,7 @@ struct RunTable {
   std::vector<RunSummary> runs = {};  // without the trials of searches
   std::vector<NightReport> nights = {};
   std::vector<PastThreshold> thresholds = {};
+  std::vector<PastGate> gates = {};  // only as long as their folders are there
 };
 
 // The tables of a folder of runs, in one SQLite file beside them. Each result is read once, and

@@ -1,34 +1,9 @@
 // select: goes by what each run recorded of itself.
 #include "harness/analysis/table/select.h"
 
+#include "harness/foundation/core/lists.h"
+
 namespace ernstfall {
-namespace {
-
-// A version that only one side has does not count: a node may have been down.
-bool versions_agree(const Versions& before, const Versions& now) {
-  return std::ranges::all_of(now, [&before](const auto& version) {
-    const auto known = before.find(version.first);
-    return known == before.end() || known->second == version.second;
-  });
-}
-
-}  // namespace
-
-Versions versions_of_run(const RunSummary& run) {
-  const Environment& values = run.settings->values;
-  Versions versions;
-  for (auto at = values.lower_bound(std::string(kVersionKey));
-       at != values.end() && at->first.starts_with(kVersionKey); ++at)
-    versions[at->first.substr(kVersionKey.size())] = at->second;
-  versions.erase("ernstfall");  // not part of the cluster
-  return versions;
-}
-
-Versions newest_versions(const std::vector<RunSummary>& past) {
-  for (auto run = past.rbegin(); run != past.rend(); ++run)
-    if (Versions versions = versions_of_run(*run); !versions.empty()) return versions;
-  return {};
-}
 
 bool had_primary(const RunSummary& run, const std::string& primary) {
   const std::string& own = run.settings->primary;
@@ -42,17 +17,24 @@ bool is_made_of(const RunSummary& run, const Scenario& scenario) {
 
 std::vector<const RunSummary*> proofs_of(const Scenario& scenario,
                                          const std::vector<RunSummary>& past,
-                                         const Versions& today) {
+                                         const Installed& today) {
   std::map<const RunSettings*, bool> fits;  // hundreds of runs share their settings
   std::vector<const RunSummary*> proofs;
   for (const RunSummary& run : past) {
     if (!run.counts || run.scenario != scenario.name) continue;
     const auto [known, is_new] = fits.try_emplace(run.settings.get());
-    if (is_new)
-      known->second = versions_agree(versions_of_run(run), today) && is_made_of(run, scenario);
+    if (is_new) known->second = today.is_that_of(run) && is_made_of(run, scenario);
     if (known->second) proofs.push_back(&run);
   }
   return proofs;
+}
+
+std::vector<const RunSummary*> forerunners_of(const std::string& scenario,
+                                              const std::vector<RunSummary>& past,
+                                              const std::string& primary) {
+  return newest(past, past.size(), [&](const RunSummary& run) {
+    return run.scenario == scenario && had_primary(run, primary);
+  });
 }
 
 const RunSummary* newest_proof(const std::vector<RunSummary>& past, const std::string& scenario) {

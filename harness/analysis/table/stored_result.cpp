@@ -185,6 +185,7 @@ RunSummary summary_of(const Json& result) {
   run.latency_before_ms = number_of(json_at(result, {"latency", "before"}), "p50_ms");
   run.latency_during_ms = number_of(json_at(result, {"latency", "during"}), "p50_ms");
   JsonFields rpo(json_at(result, {"rpo"}));
+  rpo("acknowledged", run.acknowledged);
   rpo("lost", run.lost);
   rpo("stuck", run.unreadable);
   rpo("unaudited", run.not_read);

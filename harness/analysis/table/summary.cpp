@@ -1,6 +1,8 @@
 // summary: the JSON of a run's summary.
 #include "harness/analysis/table/summary.h"
 
+#include "harness/analysis/verdict/check.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
@@ -9,6 +11,17 @@ std::optional<double> RunSummary::cost_ms() const {
   if (all_outages) return all_outages->upper_ms;
   const std::optional<double>& longest_ms = longest_outage().upper_ms;
   return longest_ms ? std::optional(*longest_ms + way_back_ms.value_or(0)) : std::nullopt;
+}
+
+UploadsLost RunSummary::uploads_lost() const {
+  if (!rehearsal) return {lost_or_unreadable(), acknowledged};
+  return {static_cast<std::uint64_t>(rehearsal->cut_lost.value_or(0)),
+          static_cast<std::uint64_t>(rehearsal->cut_acknowledged.value_or(0))};
+}
+
+std::vector<std::string> RunSummary::broken_invariants() const {
+  return where(failed,
+               [](const std::string& check) { return invariant_of(check) != Invariant::none; });
 }
 
 void RunSummary::set_outages(const OutageValue& longest, const std::optional<OutageValue>& own) {
@@ -78,6 +91,7 @@ void kept_fields(JsonFields& fields, RunSummary& run) {
   fields("class", run.cluster_class);
   fields("recovered_by", run.recovered_by);
   fields.if_set("takeover_ms", run.takeover_ms);
+  fields.if_set("acknowledged", run.acknowledged);
   fields("targets", run.targets);
   fields.if_set("one_copy_ms", run.one_copy_ms);
   fields.if_set("resync_bits_per_s", run.resync_bits_per_s);

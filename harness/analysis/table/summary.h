@@ -36,6 +36,11 @@ struct PastRehearsal {
 };
 void json_fields(JsonFields& fields, PastRehearsal& rehearsal);
 
+struct UploadsLost {
+  std::uint64_t lost = 0;
+  std::uint64_t acknowledged = 0;  // 0: not known
+};
+
 // A figure that the run's release did not record keeps its default, which means "unknown".
 struct RunSummary {
   std::string run_id;  // the folder's name; in a cluster's table, its path below the folder of runs
@@ -68,9 +73,10 @@ struct RunSummary {
   std::optional<double> outage_allowed_ms;
   std::optional<double> latency_before_ms;  // median, of the probe that runs are compared by
   std::optional<double> latency_during_ms;
-  std::uint64_t lost = 0;        // acknowledged writes
-  std::uint64_t unreadable = 0;  // likewise, and not among the lost
-  std::uint64_t not_read = 0;    // likewise; nobody knows whether they are there
+  std::uint64_t acknowledged = 0;  // writes
+  std::uint64_t lost = 0;          // acknowledged writes
+  std::uint64_t unreadable = 0;    // likewise, and not among the lost
+  std::uint64_t not_read = 0;      // likewise; nobody knows whether they are there
   LossSeen loss_seen = LossSeen::on_cluster;
   std::optional<PastRehearsal> rehearsal;
   std::optional<CountedCuts> cuts;  // on copies
@@ -83,6 +89,8 @@ struct RunSummary {
   std::vector<CrashCost> crash_costs;
 
   std::uint64_t lost_or_unreadable() const { return lost + unreadable; }
+  UploadsLost uploads_lost() const;  // for a rehearsal: by its power cuts on copies
+  std::vector<std::string> broken_invariants() const;  // among `failed`
   const OutageValue& longest_outage() const { return longer_outage ? *longer_outage : outage; }
   // What the run cost its users at most; none: an outage has no known end.
   std::optional<double> cost_ms() const;

@@ -180,7 +180,7 @@ bool fell_short(const NightReport& night) {
 }
 
 TrendReport trend_of(const RunTable& past, const std::string& now_utc) {
-  const auto& [cluster, runs, nights, thresholds] = past;
+  const auto& [cluster, runs, nights, thresholds, gates] = past;
   TrendReport trend;
   trend.cluster = cluster;
   trend.now_utc = now_utc;

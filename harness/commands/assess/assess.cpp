@@ -6,6 +6,7 @@
 #include "harness/commands/assess/assess_suite.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/results/remembered.h"
+#include "harness/commands/results/status_page.h"
 #include "harness/foundation/core/units.h"
 
 namespace ernstfall {
@@ -25,6 +26,7 @@ Result<ExitCode> make_runs(AssessRequest& request, AssessSettings& settings) {
   settings.year = made.year;
   settings.journals = made.journals;
   settings.survey = made.survey;
+  settings.installed = made.installed;
   return made.code;
 }
 
@@ -64,11 +66,17 @@ Result<ExitCode> assess_cluster(AssessRequest request) {
                 "expected run folders, folders of runs, or a cluster to make the runs on");
   ERNSTFALL_TRY(const Rows runs, rows_to_assess(request, settings.survey.get()));
   ERNSTFALL_CHECK(check_sides_differ({runs}, {}));
+  if (!settings.installed) settings.installed = Installed::last_seen_in(summaries_of(runs));
   ERNSTFALL_TRY(const Assessment assessment, assess_runs(runs, settings));
   request.output.print(assessment);
+  if (settings.survey) {
+    remember_check(request.runs, *settings.survey);
+    request.refresh_status_page();
+  }
   if (!request.folder.empty()) {
     ERNSTFALL_TRY(const fs::path page,
-                  write_report(request.folder, "assessment", assessment, request.output.language));
+                  write_report(request.folder, "assessment", assessment, request.output.language,
+                               has_cluster ? request.status_page() : ""));
     request.output.print_path(page);
   }
   return made == ExitCode::dirty ? made : exit_code_for(assessment);

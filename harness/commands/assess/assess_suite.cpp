@@ -9,6 +9,7 @@
 #include "harness/analysis/table/read_rows.h"
 #include "harness/analysis/table/select.h"
 #include "harness/commands/allowed_tests.h"
+#include "harness/commands/ask_installed.h"
 #include "harness/commands/assess/survey.h"
 #include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/catalogue.h"
@@ -19,7 +20,6 @@
 #include "harness/commands/run/awake.h"
 #include "harness/commands/run/run_missing.h"
 #include "harness/execution/run/run_folder.h"
-#include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
@@ -39,20 +39,21 @@ std::vector<RunSummary> assessable(const std::vector<RunSummary>& past) {
 }
 
 // Asks the nodes. A dry run, or a failure to reach them, falls back on the newest run.
-Versions versions_today(const AssessSuite& suite, const Cluster& cluster,
-                        const std::vector<RunSummary>& past, const std::stop_token& stop) {
-  if (suite.dry_run || past.empty()) return newest_versions(past);
-  const auto nodes = NodeSet::open(cluster);
-  auto versions = nodes ? ask_versions(**nodes, stop) : tl::unexpected(nodes.error());
-  if (versions) return std::move(*versions);
-  fmt::print(stderr, "!  {}; runs count by the versions of the newest one\n",
-             to_string(versions.error()));
-  return newest_versions(past);
+Installed installed_today(const AssessSuite& suite, const Cluster& cluster,
+                          const std::vector<RunSummary>& past, const std::stop_token& stop) {
+  if (suite.dry_run || past.empty()) return Installed::last_seen_in(past);
+  auto asked = NodeSet::open(cluster, *suite.world).and_then([&stop](const auto& nodes) {
+    return ask_installed(*nodes, stop);
+  });
+  if (asked) return std::move(*asked);
+  fmt::print(stderr, "!  {}; runs count by what the newest one was made on\n",
+             to_string(asked.error()));
+  return Installed::last_seen_in(past);
 }
 
 // The newest runs of the planned scenarios outside the assessment's folder.
 std::vector<fs::path> runs_elsewhere(const AssessSuite& suite, const AssessPlan& plan,
-                                     const std::vector<RunSummary>& past, const Versions& today) {
+                                     const std::vector<RunSummary>& past, const Installed& today) {
   std::error_code ec;
   const fs::path own = fs::weakly_canonical(suite.folder, ec);
   std::vector<fs::path> folders;
@@ -212,7 +213,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   const std::vector<RunSummary> past = assessable(table.runs);
   const std::stop_token stop = suite.dry_run ? std::stop_token() : stop_on_signals();
   const auto awake = suite.dry_run ? nullptr : stay_awake();
-  const Versions today = versions_today(suite, cluster, past, stop);
+  const Installed today = installed_today(suite, cluster, past, stop);
   Planned open;
   for (const PlannedScenario& planned : plan.scenarios)
     if (proofs_of(*planned.scenario, past, today).empty()) open.push_back(&planned);
@@ -223,6 +224,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
                  runs_elsewhere(suite, plan, past, today),
                  cluster.year.value_or(YearConfig()),
                  {}};
+  if (!suite.dry_run && !past.empty()) made.installed = today;
   if (suite.dry_run) {
     if (rehearsal) print_survey(*rehearsal, cluster, table.runs);
     print_suite(plan, open, to_run, cluster, table.runs);
@@ -246,6 +248,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
     made.journals = ask_journals(**nodes, table.runs, stop);
   RunRequest request = suite;
   request.runs = suite.folder;
+  request.status_folder = suite.status_folder.value_or(suite.runs);
   request.past = &table;
   ERNSTFALL_TRY(const bool is_clean,
                 run_planned(request, cluster, to_run,

@@ -7,6 +7,7 @@
 #include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/results/remembered.h"
+#include "harness/commands/results/status_page.h"
 #include "harness/foundation/core/units.h"
 
 namespace ernstfall {
@@ -40,6 +41,13 @@ Result<ExitCode> check_and_print(const CheckRequest& arguments) {
   if (!arguments.output.all) leave_to_run(report.situation);
   add_measured_costs(report, past_runs(arguments.runs, report.cluster, false));
   arguments.output.print(report);
+  // `check` makes no folder of runs, and a test's fault is not the cluster's state.
+  if (arguments.rules.empty() && !choice.for_upgrade && !report.situation.lock &&
+      !file_stamp(status_page_in(arguments.runs)).empty()) {
+    remember_check(arguments.runs,
+                   {cluster, format_utc(wall_now()), std::make_shared<LintReport>(report)});
+    refresh_status(arguments.runs, arguments.output.language);
+  }
   return exit_code_for(report);
 }
 

@@ -10,11 +10,12 @@ namespace {
 
 void add_report(const Commands& commands) {
   const auto [command, options] = commands.add<ReportRequest>(
-      report_again, {"report", "rebuild the report of a run or suite, or an overview of several",
-                     "runs/latest --verbose", "0 done, whatever the runs showed"});
+      report_again,
+      {"report", "rebuild the report of a run or suite, or the status page of several",
+       "runs/latest --verbose", "0 done, whatever the runs showed"});
   command
       ->add_option("run", options->runs,
-                   "a run or suite; for an overview, several runs or their folder")
+                   "a run or suite; for a status page, several runs or their folder")
       ->capture_default_str();
   command
       ->add_option("--format", options->output.format, "print this format instead of writing files")
@@ -27,7 +28,7 @@ void add_report(const Commands& commands) {
   add_verbose_option(*command, options->output);
   add_language_option(*command, options->output.language);
   command->add_option("--output", options->folder,
-                      "folder for an overview (default: the folder of runs; if several, overview)");
+                      "folder for that page (default: the folder of runs; if several, overview)");
 
   const auto [again, what] = commands.add<RecheckRequest>(
       recheck_run, {"recheck", "recompute a run's result and compare it with the stored one",
@@ -62,7 +63,7 @@ void add_compare(const Commands& commands) {
 
 void add_trend(const Commands& commands) {
   const auto [command, options] = commands.add<TrendRequest>(
-      show_trends, {"trend", "show a cluster's results over time, and lasting changes",
+      show_trends, {"trend", "show how a cluster stands: class, risks, faults and trend",
                     "runs --name home", "0 done, whatever the runs showed"});
   command->add_option("runs", options->runs, "folder of runs")->capture_default_str();
   command->add_option("--name", options->name, "only this cluster");

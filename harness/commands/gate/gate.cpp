@@ -62,16 +62,21 @@ Result<ExitCode> run_and_report(const Cluster& cluster, GateTests tests,
     return run_and_print(cluster, tests.trial.value().scenario, tests.trial.value().request, stop);
   ERNSTFALL_TRY(const GateResult result, run_gate(cluster, std::move(tests), settings, stop));
   const Output& output = settings.output;
-  if (result.dirty) return print_run(*result.dirty, output);
+  if (result.dirty) {
+    settings.refresh_status_page();
+    return print_run(*result.dirty, output);
+  }
   if (result.trial && output.verbose && !output.json) output.print(result.trial->loaded.report);
   if (result.trial && is_only_trial && output.json)
     print_trial_as_json(result.trial->loaded.report, result.report, output);
   else
     output.print(result.report);
   if (settings.dry_run) return exit_code_for(result.report.outcome);
-  const std::string stem = format_utc_compact(wall_now()) + "-gate";
+  const std::string stem = format_utc_compact(wall_now()) + std::string(kGateFolderEnding);
   ERNSTFALL_TRY(const fs::path folder, make_unique_folder(settings.runs, stem));
-  ERNSTFALL_TRY(const fs::path page, write_report(folder, "gate", result.report, output.language));
+  ERNSTFALL_TRY(const fs::path page, write_report(folder, "gate", result.report, output.language,
+                                                  settings.status_page()));
+  settings.refresh_status_page();
   output.print_path(page);
   return exit_code_for(result.report.outcome);
 }

@@ -3,15 +3,15 @@
 
 #include <algorithm>
 
+#include "harness/analysis/status/status.h"
 #include "harness/analysis/table/impact_estimate.h"
 #include "harness/analysis/table/read_rows.h"
+#include "harness/commands/ask_installed.h"
 #include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/run/run_missing.h"
-#include "harness/execution/facts/read_facts.h"
 #include "harness/execution/inject/executor.h"
-#include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/stored.h"
@@ -21,16 +21,6 @@ namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-
-// Reads what the preflight of a run does.
-Result<Installed> ask_installed(const NodeSet& nodes, const std::stop_token& stop) {
-  ERNSTFALL_TRY(const ClusterFacts state, ask_fingerprint(nodes, stop));
-  const UserPath path = read_path(nodes, state.primary(), stop).value_or(UserPath());
-  Inventory inventory = read_inventory(nodes, state, path, stop);
-  Environment environment = cluster_environment(state_to_json(state), inventory_text(inventory));
-  add_versions(environment, versions_of(state));
-  return Installed(environment, std::move(inventory));
-}
 
 class Gate {
  public:
@@ -49,6 +39,7 @@ class Gate {
     if (settings_.dry_run) report_.cost = cost();
     compare();
     judge_gate(report_);
+    report_.risks = standing_risks(past_, read_last_seen(settings_.runs, cluster_.name));
     return GateResult{std::move(report_), std::move(trial_), std::move(dirty_)};
   }
 
@@ -135,6 +126,7 @@ class Gate {
     report_.rehearsal =
         rehearsal_for_gate(made->summary.value_or(RunSummary()), GateRehearsal::State::made);
     report_.rehearsal.why = made->loaded.report.why;
+    if (made->summary) past_.runs.push_back(*made->summary);
     return {};
   }
 
@@ -198,7 +190,7 @@ class Gate {
   }
 
   void plan() {
-    report_.plan = plan_gate(tests_.faults, past_.runs, today_, settings_.repeats,
+    report_.plan = plan_gate(tests_.faults, past_, today_, settings_.repeats,
                              node_with_role(cluster_, "drbd-primary"));
   }
   std::size_t runs_of(const std::string& name) const {

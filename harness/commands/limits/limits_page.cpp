@@ -8,6 +8,7 @@
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/launch/scenario_check.h"
 #include "harness/commands/results/remembered.h"
+#include "harness/commands/results/status_page.h"
 #include "harness/commands/run/suite_run.h"
 #include "harness/execution/facts/read_facts.h"
 #include "harness/foundation/core/lists.h"
@@ -107,7 +108,9 @@ Result<LimitsReport> refresh_limits(const Cluster& cluster, const std::vector<Sc
   add_monitoring(report, cluster, monitoring_api(cluster, *request.world, stop), stop);
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
   put_tightest_first(report.limits);
-  ERNSTFALL_CHECK(write_report(runs, report.file_stem(), report, request.output.language));
+  ERNSTFALL_CHECK(write_report(runs, report.file_stem(), report, request.output.language,
+                               request.status_page()));
+  remember_limits(runs, report);
   // After a gap in the answers, the earlier rules may still be needed.
   const bool is_whole = report.missing.empty() && report.unread.empty();
   for (const auto& [file, text] : {std::pair(report.rules_file(), report.rules),
@@ -130,6 +133,7 @@ Result<ExitCode> print_limits(const Cluster& cluster, const RunRequest& request,
   ERNSTFALL_TRY(const LimitsReport report, refresh_limits(cluster, scenarios, request, stop));
   request.output.print(report);
   request.output.print_path(std::filesystem::path(request.runs) / (report.file_stem() + ".html"));
+  request.refresh_status_page();
   return exit_code_for(report);
 }
 

@@ -1,9 +1,6 @@
-// night_pages: the emergency page goes into the folder of runs, and the overview into the night's.
+// night_pages: the emergency page goes into the folder of runs.
 #include "harness/commands/night/night_pages.h"
 
-#include "harness/analysis/overview/overview.h"
-#include "harness/analysis/table/read_rows.h"
-#include "harness/commands/launch/catalogue.h"
 #include "harness/foundation/core/files.h"
 #include "harness/input/cluster/roles.h"
 #include "harness/input/cluster/stored_cluster.h"
@@ -21,16 +18,6 @@ Status renew_emergency_page(const Cluster& cluster, const LintReport& check,
   ERNSTFALL_CHECK(
       write_file_atomic(stem + ".txt", write_console(page, false, language), kPrivateMode));
   return write_file_atomic(stem + ".html", write_html(page, language), kPrivateMode);
-}
-
-Status write_night_overview(const NightReport& night, Language language) {
-  std::vector<std::filesystem::path> folders;
-  for (const NightRun& run : night.runs) folders.emplace_back(run.run.folder);
-  if (folders.empty()) return {};
-  ERNSTFALL_CHECK(write_report(night.folder, "overview",
-                               overview_of(rows_of_folders(folders, catalogue()), catalogue()),
-                               language));
-  return {};
 }
 
 }  // namespace ernstfall

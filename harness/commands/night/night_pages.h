@@ -2,7 +2,7 @@
 #pragma once
 
 #include "harness/analysis/check/lint.h"
-#include "harness/analysis/night/night.h"
+#include "harness/analysis/table/summary.h"
 #include "harness/foundation/lang/language.h"
 
 namespace ernstfall {
@@ -11,7 +11,5 @@ namespace ernstfall {
 Status renew_emergency_page(const Cluster& cluster, const LintReport& check,
                             const std::vector<RunSummary>& past, const std::filesystem::path& runs,
                             Language language);
-// Of the night's runs, if it has any.
-Status write_night_overview(const NightReport& night, Language language);
 
 }  // namespace ernstfall

@@ -20,6 +20,7 @@
 #include "harness/commands/night/night_tell.h"
 #include "harness/commands/night/outbox.h"
 #include "harness/commands/results/remembered.h"
+#include "harness/commands/results/status_page.h"
 #include "harness/commands/run/run_missing.h"
 #include "harness/execution/inject/journal.h"
 #include "harness/execution/run/guards/expected_targets.h"
@@ -81,12 +82,14 @@ class NightInProgress {
     if (!settings_.metrics.empty())
       warn_on(write_night_metrics(settings_.metrics, night_, table_.runs, limits_));
     messenger_.tell_end(night_, before_ ? &*before_ : nullptr);
-    warn_on(write_report(night_.folder, "night", night_, language_));
-    // The memory learns of tonight's results before anybody deletes their folders.
-    warn_on(open_memory(settings_.runs));
-    table_.nights.push_back(night_);
-    warn_on(write_trend_page(settings_.runs, trend_of(table_, now_utc()), language_));
+    warn_on(write_night());
+    // The memory learns of tonight's results too, before anybody deletes their folders.
+    settings_.refresh_status_page();
     return {};
+  }
+
+  Result<fs::path> write_night() const {
+    return write_report(night_.folder, "night", night_, language_, settings_.status_page());
   }
 
   Status open(const std::vector<NightReport>& nights) {
@@ -119,7 +122,7 @@ class NightInProgress {
         outbox.folder = night_.folder.string();
       });
     fmt::print(stderr, "{}\n", night_.folder.string());
-    ERNSTFALL_CHECK(write_report(night_.folder, "night", night_, language_));
+    ERNSTFALL_CHECK(write_night());
     return {};
   }
 
@@ -159,6 +162,7 @@ class NightInProgress {
     take_findings(night_, *report);
     note_move(night_, report->situation, cluster_);
     check_ = *report;
+    remember_check(settings_.runs, {cluster_, now_utc(), std::make_shared<LintReport>(check_)});
     // A run waits for the end of a maintenance.
     if (night_.are_users_harmed() && night_.users->state != Users::maintenance)
       end(NotRun::unwell, night_.users->why, night_.users);
@@ -239,7 +243,7 @@ class NightInProgress {
         run.can_be_accepted = !is_accepted(run.run.accepted) &&
                               to_accept(made->loaded.report, now_utc().substr(0, 10)).has_value();
       }
-      warn_on(write_report(night_.folder, "night", night_, language_));
+      warn_on(write_night());
       return Status();
     };
     ERNSTFALL_CHECK(run_missing(cluster_, request_, {next, take}, stop_));
@@ -345,7 +349,7 @@ class NightInProgress {
     note_longer_outages(night_, table_.runs);
     night_.ended_utc = now_utc();
     judge_night(night_);
-    warn_on(write_night_overview(night_, language_));
+    take_risks(night_, standing_risks(table_, read_last_seen(settings_.runs, cluster_.name)));
   }
 
   const Cluster& cluster_;

@@ -184,6 +184,7 @@ class Measuring {
     RunRequest request;
     request.world = request_.world;
     request.runs = folder().string();
+    request.status_folder = "";
     request.output.language = request_.output.language;
     Cluster cluster;
     std::size_t at = 0;

@@ -1,4 +1,4 @@
-// remembered: opens the memory of a folder of runs, and writes its trend.
+// remembered: opens the memory of a folder of runs.
 #include "harness/commands/results/remembered.h"
 
 #include "harness/commands/output.h"
@@ -17,6 +17,11 @@ Result<Memory> open_memory(const fs::path& runs, bool dry_run) {
 Result<RunTable> recall(const fs::path& runs, const std::string& cluster, fs::path assessment,
                         bool dry_run) {
   ERNSTFALL_TRY(Memory memory, open_memory(runs, dry_run));
+  return recall(memory, runs, cluster, std::move(assessment));
+}
+
+Result<RunTable> recall(Memory& memory, const fs::path& runs, const std::string& cluster,
+                        fs::path assessment) {
   if (assessment.empty())
     assessment =
         (runs.has_filename() ? runs : runs.parent_path()).parent_path() / kAssessmentFolder;
@@ -28,13 +33,6 @@ std::vector<RunSummary> past_runs(const fs::path& runs, const std::string& clust
   auto table = recall(runs, cluster, {}, dry_run);
   warn_on(table);
   return table ? std::move(table->runs) : std::vector<RunSummary>();
-}
-
-Result<fs::path> write_trend_page(const fs::path& runs, const TrendReport& trend,
-                                  Language language) {
-  const fs::path path = runs / ("trend-" + trend.cluster + ".html");
-  ERNSTFALL_CHECK(write_file_atomic(path, render(trend, {Format::html, language})));
-  return path;
 }
 
 }  // namespace ernstfall

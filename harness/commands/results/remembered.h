@@ -17,12 +17,10 @@ Result<Memory> open_memory(const std::filesystem::path& runs, bool dry_run = fal
 // Includes the runs of an assessment: in `assessment`, or else in its default folder.
 Result<RunTable> recall(const std::filesystem::path& runs, const std::string& cluster,
                         std::filesystem::path assessment = {}, bool dry_run = false);
+Result<RunTable> recall(Memory& memory, const std::filesystem::path& runs,
+                        const std::string& cluster, std::filesystem::path assessment = {});
 // For estimates, which can do without. A problem is printed as a warning.
 std::vector<RunSummary> past_runs(const std::filesystem::path& runs, const std::string& cluster,
                                   bool dry_run);
-
-// RUNS/trend-CLUSTER.html, whole or not at all; returns its path.
-Result<std::filesystem::path> write_trend_page(const std::filesystem::path& runs,
-                                               const TrendReport& trend, Language language);
 
 }  // namespace ernstfall

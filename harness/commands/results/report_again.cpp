@@ -8,6 +8,7 @@
 #include "harness/analysis/table/folders.h"
 #include "harness/analysis/table/load.h"
 #include "harness/commands/launch/catalogue.h"
+#include "harness/commands/results/status_page.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/json.h"
 
@@ -31,7 +32,8 @@ Status report_many(const Report& report, const fs::path& folder, const std::stri
   if (output.format == "junit") return fail(Errc::usage, kJunitIsForRuns);
   fs::path page;
   if (output.format.empty()) {
-    ERNSTFALL_TRY(page, write_report(folder, stem, report, output.language));
+    ERNSTFALL_TRY(page,
+                  write_report(folder, stem, report, output.language, status_page_above(folder)));
   }
   output.print(report);
   if (!page.empty()) output.print_path(page);
@@ -41,7 +43,8 @@ Status report_many(const Report& report, const fs::path& folder, const std::stri
 Status report_run(const fs::path& folder, const Output& output) {
   ERNSTFALL_TRY(const LoadedRun run, load_run(folder, catalogue()));
   if (output.format.empty())
-    ERNSTFALL_CHECK(write_reports(folder, run.report, run.history, output.language));
+    ERNSTFALL_CHECK(
+        write_reports(folder, run.report, run.history, output.language, status_page_above(folder)));
   if (output.format == "junit")
     fmt::print("{}", render_junit(run.report));
   else
@@ -55,10 +58,12 @@ Status report_run(const fs::path& folder, const Output& output) {
 Status report_again(const ReportRequest& arguments) {
   const std::vector<fs::path> paths(arguments.runs.begin(), arguments.runs.end());
   if (paths.size() > 1 || is_folder_of_runs(paths.front())) {
-    ERNSTFALL_TRY(const Overview overview, read_overview(paths, catalogue()));
+    ERNSTFALL_TRY(Overview overview, read_overview(paths, catalogue()));
+    if (paths.size() == 1 && arguments.output.format.empty() && arguments.folder.empty())
+      refresh_status(paths.front(), arguments.output.language);
     fs::path folder = arguments.folder;
     if (folder.empty()) folder = paths.size() == 1 ? paths.front() : "overview";
-    return report_many(overview, folder, "overview", arguments.output);
+    return report_many(report_of_runs(std::move(overview)), folder, "overview", arguments.output);
   }
   if (!arguments.folder.empty())
     return fail(Errc::usage, "--output: only for several runs; a run's report goes in its folder");

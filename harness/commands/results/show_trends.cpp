@@ -1,7 +1,8 @@
-// show_trends: reads the memory of runs, and writes one page for each cluster.
+// show_trends: prints the status of each cluster in a folder of runs, and writes its pages.
 #include "harness/commands/results/show_trends.h"
 
 #include "harness/commands/results/remembered.h"
+#include "harness/commands/results/status_page.h"
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/text.h"
@@ -35,14 +36,12 @@ Status show_trends(const TrendRequest& arguments) {
   ERNSTFALL_TRY(Memory memory, open_memory(arguments.runs));
   ERNSTFALL_TRY(const std::vector<std::string> names, clusters_asked_for(arguments, memory));
   for (const std::string& name : names) {
-    ERNSTFALL_TRY(const RunTable past, recall(arguments.runs, name));
-    const TrendReport trend = trend_of(past, format_utc(wall_now()));
-    arguments.output.print(trend);
-    if (!arguments.writes_page()) continue;
-    ERNSTFALL_TRY(const std::filesystem::path page,
-                  write_trend_page(arguments.runs, trend, arguments.output.language));
-    fmt::print(stderr, "{}\n", page.string());
+    ERNSTFALL_TRY(const RunTable past, recall(memory, arguments.runs, name));
+    arguments.output.print(status_now(arguments.runs, past));
   }
+  if (!arguments.writes_page()) return {};
+  ERNSTFALL_CHECK(write_status_pages(arguments.runs, arguments.output.language));
+  fmt::print(stderr, "{}\n", (std::filesystem::path(arguments.runs) / "index.html").string());
   return {};
 }
 

@@ -9,6 +9,7 @@
 #include "harness/commands/check/first_aid.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/night/night_tell.h"
+#include "harness/commands/results/status_page.h"
 #include "harness/execution/run/recovery/heal.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/foundation/core/installed.h"
@@ -66,6 +67,8 @@ void print_heal_report(const HealReport& report, const HealRequest& request) {
 Result<ExitCode> heal_and_report(const HealRequest& request) {
   ERNSTFALL_TRY(const HealReport report, heal_run_or_cluster(request));
   print_heal_report(report, request);
+  if (const auto page = status_page_above(request.run); !page.empty() && !report.was_clean)
+    refresh_status(page.parent_path(), read_journal(request.run).value_or(JournalState()).language);
   return report.clean() ? ExitCode::pass : ExitCode::dirty;
 }
 

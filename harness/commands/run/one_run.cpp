@@ -11,6 +11,7 @@
 #include "harness/commands/launch/console_progress.h"
 #include "harness/commands/night/night_tell.h"
 #include "harness/commands/results/remembered.h"
+#include "harness/commands/results/status_page.h"
 #include "harness/execution/run/guards/expected_targets.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/foundation/core/files.h"
@@ -98,6 +99,15 @@ Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
   return outcome.plan_text;
 }
 
+std::filesystem::path RunRequest::status_page() const {
+  return status_folder == "" ? "" : status_page_in(status_folder.value_or(runs));
+}
+
+void RunRequest::refresh_status_page() const {
+  if (const auto page = status_page(); !page.empty())
+    refresh_status(page.parent_path(), output.language);
+}
+
 Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
                          const RunRequest& request, const std::stop_token& stop) {
   const auto progress = make_console_progress();
@@ -107,8 +117,8 @@ Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
   progress->phase("report", outcome.folder.string());
   ERNSTFALL_TRY(LoadedRun loaded, load_run(outcome.folder, catalogue()));
   // A full disk must not keep the result from whoever waits for it.
-  const Status stored =
-      write_reports(outcome.folder, loaded.report, loaded.history, request.output.language);
+  const Status stored = write_reports(outcome.folder, loaded.report, loaded.history,
+                                      request.output.language, request.status_page());
   warn_on(stored);
   MadeRun made{outcome.folder, std::move(loaded), read_summary(outcome.folder)};
   if (!made.summary && !stored) made.summary = tl::unexpected(stored.error());

@@ -31,7 +31,11 @@ struct RunRequest {
   std::optional<Nanos> outage_left;  // of a night's budget
   RunTable* past = nullptr;          // the cluster's; none: it is read when needed
   Output output;
+  // The folder of the status page, if `runs` is not. Empty: these runs have none.
+  std::optional<std::string> status_folder;
 
+  std::filesystem::path status_page() const;  // empty: there is none
+  void refresh_status_page() const;
   RunOptions options(const Cluster& on, const Scenario& scenario) const;  // `on` must outlive them
 };
 

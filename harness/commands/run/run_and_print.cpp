@@ -15,7 +15,9 @@ Result<ExitCode> run_and_print(const Cluster& cluster, const Scenario& scenario,
   }
   if (scenario.is_suite()) return start_suite(cluster, scenario, request, stop);
   ERNSTFALL_TRY(const MadeRun made, run_once(cluster, scenario, request, stop));
-  return print_run(made, request.output);
+  const ExitCode code = print_run(made, request.output);
+  request.refresh_status_page();
+  return code;
 }
 
 ExitCode print_run(const MadeRun& made, const Output& output) {

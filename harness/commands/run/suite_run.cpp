@@ -55,7 +55,7 @@ bool ends_suite(const Error& error) {
 
 Result<SuiteRun> run_in_suite(const Cluster& cluster, const Scenario& once,
                               const Threshold* threshold, const RunOptions& options,
-                              Language language, const std::stop_token& stop) {
+                              const RunRequest& request, const std::stop_token& stop) {
   SuiteRun run;
   const auto progress = make_console_progress();
   const auto outcome = run_scenario(cluster, once, options, *progress, stop);
@@ -67,7 +67,8 @@ Result<SuiteRun> run_in_suite(const Cluster& cluster, const Scenario& once,
   }
   run.folder = outcome->folder.filename().string();
   ERNSTFALL_TRY(const LoadedRun loaded, load_run(outcome->folder, catalogue()));
-  ERNSTFALL_CHECK(write_reports(outcome->folder, loaded.report, loaded.history, language));
+  ERNSTFALL_CHECK(write_reports(outcome->folder, loaded.report, loaded.history,
+                                request.output.language, request.status_page()));
   const Trial trial = judge_trial(row_of(loaded.report, loaded.history), threshold);
   run.outcome = trial.outcome;
   run.why = trial.why;
@@ -131,7 +132,7 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
   const Threshold* threshold = scenario.threshold ? &*scenario.threshold : nullptr;
   SuiteHooks hooks;
   hooks.run = [&](const Scenario& once, const SuiteStep&) {
-    return run_in_suite(cluster, once, threshold, options, request.output.language, stop);
+    return run_in_suite(cluster, once, threshold, options, request, stop);
   };
   hooks.clear = [&folder] {
     const auto report = load_suite(folder, catalogue());
@@ -147,8 +148,9 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
   if (threshold != nullptr) hooks.judged_again = outcomes_as_reported(folder);
   ERNSTFALL_TRY(const SuiteState state, run_suite(folder, scenario, hooks, stop));
   ERNSTFALL_TRY(const SuiteReport report, load_suite(folder, catalogue()));
-  ERNSTFALL_TRY(const fs::path page,
-                write_report(folder, report.file_stem(), report, request.output.language));
+  ERNSTFALL_TRY(const fs::path page, write_report(folder, report.file_stem(), report,
+                                                  request.output.language, request.status_page()));
+  request.refresh_status_page();
   if (state.end.id == Msg::rec_stopped_by_user ||
       (state.end.id != Msg::rec_suite_complete && !hooks.must_pause().empty()))
     fmt::print(stderr, "to continue: {}\n",

@@ -18,6 +18,7 @@ struct UpgradeTarget : NewVersion {
   std::optional<TargetVersion> kubernetes;
   std::optional<TargetVersion> service;
   bool is_planned = false;  // some upgrade is, even if nothing here says which
+  bool was_tried = false;
   std::string tried_image;  // by digest, once a trial has passed
 
   // An upgrade that is not named may be of any kind, but one of Kubernetes has its version.

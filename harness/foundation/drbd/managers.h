@@ -12,5 +12,8 @@ struct DrbdManager {
 };
 inline constexpr std::array kDrbdManagers{DrbdManager{"Pacemaker", "pacemaker.service"},
                                           DrbdManager{"drbd-reactor", "drbd-reactor.service"}};
+// These promote only through their owner's scripts, which nobody can read for certain.
+inline constexpr std::array<std::string_view, 4> kScriptedFailovers{
+    "keepalived.service", "heartbeat.service", "ucarp.service", "monit.service"};
 
 }  // namespace ernstfall

@@ -29,6 +29,7 @@ MESSAGE(cost_manager_and, "for about {0}, plus the time that {1} needs", "etwa {
 MESSAGE(cost_own_automation, "your own automation", "Ihre eigene Automatik")
 MESSAGE(cost_no_manager, "nothing was found that promotes the standby", "es wurde nichts gefunden, was den Standby hochstuft")
 MESSAGE(cost_manager_unread, "it is not known whether anything promotes the standby", "es ist unbekannt, ob etwas den Standby hochstuft")
+MESSAGE(cost_may_promote, "{0} runs on {1}, and may promote it by a script of yours; if it does, set takeover_after in the cluster file", "auf {1} läuft {0} und stuft ihn vielleicht per Skript hoch; wenn ja, takeover_after in der Cluster-Datei setzen")
 MESSAGE(cost_takeover_alone, "the takeover itself takes about {0}", "die Übernahme selbst dauert etwa {0}")
 MESSAGE(cost_takeover_unknown, "how long a takeover takes is unknown: {0}", "wie lange eine Übernahme dauert, ist unbekannt: {0}")
 MESSAGE(cost_no_rehearsal, "there was no rehearsal", "es gab keine Probe")

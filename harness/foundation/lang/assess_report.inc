@@ -38,7 +38,10 @@ MESSAGE(assess_and_met, "observations that meet it: {0}", "Beobachtungen, die si
 
 MESSAGE(assess_single_points, "Single points of failure", "Einzelne Schwachstellen (Single Points of Failure)")
 MESSAGE(assess_no_single_points, "None found.", "Keine beobachtet.")
-MESSAGE(assess_no_single_points_yet, "None found; untested faults: {0}.", "Keine beobachtet; ungeprüfte Störungen: {0}.")
+MESSAGE(assess_no_single_points_yet, "Unknown. No run has shown one, but {0} {0|fault has|faults have} not been tested.", "Unbekannt. Kein Lauf hat einen gezeigt, aber {0} {0|Störung ist|Störungen sind} nicht geprüft.")
+MESSAGE(assess_single_points_unsought, "Unknown. No run has shown one, but the nodes were not read. `ernstfall assess --cluster FILE` looks for them.", "Unbekannt. Kein Lauf hat einen gezeigt, aber die Knoten wurden nicht gelesen. `ernstfall assess --cluster DATEI` sucht danach.")
+MESSAGE(assess_outdated, "it was made before the last change to the cluster", "er stammt aus der Zeit vor der letzten Änderung am Cluster")
+MESSAGE(why_outdated, "{0} {0|run was|runs were} made before the last change to the cluster, and no longer {0|counts|count}.", "{0} {0|Lauf stammt|Läufe stammen} aus der Zeit vor der letzten Änderung am Cluster und {0|zählt|zählen} nicht mehr.")
 MESSAGE(assess_next, "What it takes to reach {0}", "Was für {0} fehlt")
 MESSAGE(assess_trade_off, "trade-off", "Abwägung")
 MESSAGE(assess_left_out, "Runs that do not count", "Läufe, die nicht zählen")

@@ -51,8 +51,8 @@ MESSAGE(lint_upgrade_overlap_why, "A RollingUpdate starts the new pod before the
         "Ein RollingUpdate startet den neuen Pod, bevor der alte beendet ist, auch mit maxSurge 0. Die neue Version migriert dann Daten, die die alte noch schreibt, oder wartet auf deren Sperren.")
 MESSAGE(lint_upgrade_image, "the node that serves does not have the new image",
         "der Knoten, der den Dienst ausführt, hat das neue Image nicht")
-MESSAGE(lint_upgrade_image_why, "The old pod ends first, so users wait for the download, and for ever if it fails. The trial only shows that the standby can get the image. Download it first.",
-        "Der alte Pod endet zuerst, also warten die Nutzer auf den Download, und für immer, wenn er scheitert. Der Probelauf zeigt nur, dass der Standby das Image bekommt. Zuerst herunterladen.")
+MESSAGE(lint_upgrade_image_why, "The old pod ends first, so users wait for ever if this node cannot get the image that was tried. Put it there first.",
+        "Der alte Pod endet zuerst, also warten die Nutzer für immer, wenn dieser Knoten das geprüfte Image nicht bekommt. Zuerst dorthin bringen.")
 MESSAGE(lint_upgrade_reverted, "a change by hand would be undone",
         "eine Änderung von Hand würde zurückgenommen")
 MESSAGE(lint_upgrade_reverted_why, "This controller would start the old version again, on data that the new one has migrated. Change the version where the controller reads it.",

@@ -6,6 +6,7 @@
 
 #include <cctype>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
@@ -54,6 +55,29 @@ std::string value_in(Language language, const TextValue& value) {
   return join(items, commas ? "; " : ", ");
 }
 
+// The name or number in each pair of braces, with where it begins.
+std::vector<std::pair<std::size_t, std::string_view>> places_in(std::string_view sentence) {
+  std::vector<std::pair<std::size_t, std::string_view>> places;
+  for (std::size_t at = sentence.find('{'); at != std::string_view::npos;
+       at = sentence.find('{', at + 1))
+    places.emplace_back(at + 1, sentence.substr(at + 1, sentence.find_first_of("|}", at) - at - 1));
+  return places;
+}
+
+// Replaces each {name} by its number, which is its rank among the names of the English sentence.
+std::string with_numbered_places(std::string_view sentence, std::string_view english) {
+  std::vector<std::string_view> names;
+  for (const auto& [at, name] : places_in(english))
+    if (std::isdigit(static_cast<unsigned char>(name.front())) == 0) add_once(names, name);
+  std::string numbered(sentence);
+  if (names.empty()) return numbered;
+  const auto places = places_in(sentence);
+  for (auto place = places.rbegin(); place != places.rend(); ++place)
+    numbered.replace(place->first, place->second.size(),
+                     std::to_string(std::ranges::find(names, place->second) - names.begin()));
+  return numbered;
+}
+
 // Replaces each {0|run|runs} by the form that fits its value.
 std::string with_plurals(std::string text, const std::vector<std::string>& values) {
   for (std::size_t at = text.find('{'); at != std::string::npos; at = text.find('{', at + 1)) {
@@ -74,8 +98,10 @@ std::string say(Language language, const Text& text) {
   for (const TextValue& value : text.values)
     arguments.push_back(values.emplace_back(value_in(language, value)));
   const MessageEntry& entry = entry_of(text.id);
-  const std::string pattern = with_plurals(
-      std::string(language == Language::german ? entry.german : entry.english), values);
+  const std::string pattern =
+      with_plurals(with_numbered_places(language == Language::german ? entry.german : entry.english,
+                                        entry.english),
+                   values);
   return fmt::vformat(language == Language::marked ? marked(pattern) : pattern, arguments);
 }
 

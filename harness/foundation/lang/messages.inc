@@ -33,6 +33,8 @@
 #include "harness/foundation/lang/user_load.inc"
 #include "harness/foundation/lang/plan.inc"
 #include "harness/foundation/lang/trend.inc"
+#include "harness/foundation/lang/risks.inc"
+#include "harness/foundation/lang/status.inc"
 #include "harness/foundation/lang/twin.inc"
 #include "harness/foundation/lang/rehearsal.inc"
 #include "harness/foundation/lang/upgrade_trial.inc"

@@ -62,8 +62,6 @@ MESSAGE(ni_why_not_possible, "not possible on this cluster", "auf diesem Cluster
 MESSAGE(ni_why_not_begun, "it could not start", "es konnte nicht beginnen")
 MESSAGE(ni_too_many_nights, "With this budget it takes {0} nightly runs, more than a week, to run every scenario once.", "Bei diesem Budget dauert es {0} Nachtläufe, bis jedes Szenario an der Reihe war: länger als eine Woche.")
 MESSAGE(ni_footer, "Each run is compared with its scenario's last run that counts.", "Verglichen wird mit dem letzten gewerteten Lauf desselben Szenarios.")
-MESSAGE(ni_all_details, "each run in detail", "jeder Lauf im Einzelnen")
-MESSAGE(ni_trend, "all nightly runs together", "alle Nachtläufe zusammen")
 
 MESSAGE(notice_run, "{0} {1}: users cut off {2}", "{0} {1}: Benutzer abgeschnitten {2}")
 MESSAGE(notice_not_judged, "could not be judged: {0}", "ließ sich nicht beurteilen: {0}")

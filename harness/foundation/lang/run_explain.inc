@@ -141,7 +141,7 @@ MESSAGE(reason_served, "the service recovered without the test's undo or repair"
 MESSAGE(reason_unattended, "without an operator", "ohne Eingriff")
 MESSAGE(reason_redundant, "redundancy restored by itself", "Redundanz automatisch wiederhergestellt")
 MESSAGE(reason_failure, "a node, link, disk or process failed outright", "ein Knoten, eine Verbindung, ein Datenträger oder ein Prozess fiel ganz aus")
-MESSAGE(reason_no_failure, "this fault was of another kind, like a slow link or a full volume, so its outage sets no class", "diese Störung war anderer Art, wie eine langsame Leitung oder ein volles Volume; ihr Ausfall bestimmt daher keine Einstufung")
+MESSAGE(reason_no_failure, "this fault was of another kind, like a slow link or a full volume, so it sets no class", "diese Störung war anderer Art, wie eine langsame Leitung oder ein volles Volume; sie bestimmt daher keine Einstufung")
 MESSAGE(reason_not_checked, "not checked", "nicht geprüft")
 MESSAGE(reason_no_fault, "no fault was injected", "es wurde keine Störung ausgelöst")
 MESSAGE(reason_no_baseline, "the baseline did not hold: {0}", "der Grundzustand hielt nicht: {0}")

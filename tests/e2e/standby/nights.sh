@@ -19,4 +19,4 @@ night_says() { # STATUS PATTERN
   check "and nothing is left" nothing_is_left
 }
 
-good_nights() { for _ in $(seq "$1"); do night_says 0 'GOOD.*reached from the ingress'; done; }
+good_nights() { for _ in $(seq "$1"); do night_says 0 '(GOOD|AT RISK).*reached from the ingress'; done; }

@@ -25,16 +25,8 @@ changed_manifest() { # JQ-FILTER for the pod's specification
   printf '%s\n' --- 'kind: Secret' 'metadata: {name: account}' 'stringData: {ACCOUNT: never-shown}' >>"$work/new.yaml"
 }
 
-# An image that prod does not list stops the plain rollout, so the exit code hides the trial's own.
-stops_for_the_image() { # VERDICT of the trial
-  check "the trial's verdict is $1" json_has "$result" ".verdict == \"$1\"" .why
-  check "only the image is in the rollout's way" json_has "$result" \
-    '[.gate.check.rules[] | select(.state == "found").rule] == ["upgrade.image"]' .gate.why
-}
-
 by_digest() {
-  trial 1 --image "$image" --before-start 'echo $VERSION >/srv/cloud/prepared' --after-start 'test "$(cat /srv/cloud/prepared) $VERSION" = "2 2"'
-  stops_for_the_image pass
+  trial 0 --image "$image" --before-start 'echo $VERSION >/srv/cloud/prepared' --after-start 'test "$(cat /srv/cloud/prepared) $VERSION" = "2 2"'
   trial_has ".steps.fetch.what == \"$image\" and .rollback == \"pass\""
   trial_has '.steps.cuts.verdict == "pass"'
   outside_is_the_same
@@ -42,8 +34,7 @@ by_digest() {
 unknown_image() {
   begin_harness try-upgrade --image "$registry/cloud:3"
   wait "$harness"
-  check "exit code 1" test $? = 1
-  stops_for_the_image inconclusive
+  check "exit code 2" test $? = 2
   says 'cloud:3.*not found; check the image'
   trial_has '.steps | keys == ["ahead"]'
   outside_is_the_same

@@ -14,8 +14,8 @@ does_not_start() {
   not_recorded diary
 }
 no_way_back() {
-  version 0 one-way --before-start 'sleep 2; touch /srv/cloud/prepared' --after-start 'test -e /srv/cloud/format-2'
-  trial_has '.rollback == "fail" and (.steps.rollback.what | test("format 2")) and .downtime_ms > 2000 and (.steps.stop.what | test("^ended"))'
+  version 1 one-way --before-start 'sleep 2; touch /srv/cloud/prepared' --after-start 'test -e /srv/cloud/format-2'
+  trial_has '.verdict == "pass" and .rollback == "fail" and (.steps.rollback.what | test("format 2")) and .downtime_ms > 2000 and (.steps.stop.what | test("^ended"))'
   trial_has '.steps.cuts.verdict == "pass"'
 }
 breaks_after_a_cut() {

@@ -65,12 +65,12 @@ TEST(Assess, OnlyRunsWithAcknowledgedWritesCountAsLossless) {
 
 TEST(Assess, NoSinglePointSeenIsNotSaidWithoutWhatWasNotTested) {
   const std::vector<MadeUpRun> all = recovering_runs();
-  EXPECT_THAT(render(assess(all), {Format::markdown}), HasSubstr("None found."));
+  EXPECT_THAT(render(assess(all), {Format::markdown}), HasSubstr("the nodes were not read"));
   const std::vector<MadeUpRun> few{all[0], all[1]};
   const Assessment a = assess(few);
   for (const std::string& text :
        {render(a, {Format::markdown}), render(a, {Format::html}), render(a)})
-    EXPECT_THAT(text, HasSubstr("None found; untested faults: "));
+    EXPECT_THAT(text, HasSubstr("Unknown. No run has shown one, but "));
 }
 
 TEST(AssessReport, JsonHoldsEveryRuleWithItsEvidence) {

@@ -24,8 +24,9 @@ void expect_headline(Verdict rollback, bool all_users, const std::string& caveat
   GateReport gate;
   gate.trial = trial;
   judge_gate(gate);
+  const char* const answer = rollback == Verdict::fail ? "STOP" : "GO AHEAD";
   for (const auto& [page, word] :
-       {std::pair{page_of(run, {}), "WORKS ON A COPY"}, {page_of(gate, {}), "GO AHEAD"}}) {
+       {std::pair{page_of(run, {}), "WORKS ON A COPY"}, {page_of(gate, {}), answer}}) {
     EXPECT_EQ(page.finding.word.english(), word + caveats);
     EXPECT_EQ(page.finding.tone == Tone::good, rollback == Verdict::pass);
   }

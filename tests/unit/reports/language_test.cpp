@@ -21,7 +21,7 @@ std::multiset<std::string> places_of(std::string_view text) {
   static const std::regex kPlace(R"(\{[^}]*\})");
   std::multiset<std::string> places;
   // A plural form is no place of its own, but must belong to one.
-  static const std::regex kPlural(R"(\{([0-9])\|[^|{}]+\|[^|{}]+\})");
+  static const std::regex kPlural(R"(\{([0-9]|[a-z_]+)\|[^|{}]+\|[^|{}]+\})");
   const std::string whole(text);
   for (std::sregex_iterator it(whole.begin(), whole.end(), kPlural), end; it != end; ++it)
     EXPECT_THAT(whole, testing::HasSubstr("{" + it->str(1) + "}"));
@@ -32,10 +32,18 @@ std::multiset<std::string> places_of(std::string_view text) {
 }
 
 TEST(Messages, OneIsSingular) {
-  EXPECT_EQ(Text(Msg::overview_counted, {CountValue{1}, CountValue{1}}), "1 of 1 run counts.");
-  EXPECT_EQ(Text(Msg::overview_counted, {CountValue{0}, CountValue{11}}), "0 of 11 runs count.");
-  EXPECT_EQ(say(Language::german, {Msg::overview_counted, {CountValue{1}, CountValue{1000}}}),
-            "1 von 1.000 Läufen zählt.");
+  EXPECT_EQ(Text(Msg::status_seen_ago, {CountValue{1}}), "Seen 1 day ago.");
+  EXPECT_EQ(Text(Msg::status_seen_ago, {CountValue{0}}), "Seen 0 days ago.");
+  EXPECT_EQ(say(Language::german, {Msg::status_seen_ago, {CountValue{1000}}}),
+            "Vor 1.000 Tagen festgestellt.");
+}
+
+TEST(Messages, NamedPlacesFollowTheOrderOfTheEnglishSentence) {
+  const Text tightest(Msg::status_runs_out_first, {"{disk}", "prod", "9"});
+  EXPECT_EQ(tightest, "Closest to its limit is the {disk} on prod, with 9 used.");
+  EXPECT_THAT(say(Language::german, tightest), testing::HasSubstr("auf prod: {disk}, zu 9"));
+  EXPECT_THAT(Text(Msg::risk_no_start, {CountValue{1}, CountValue{3}}).english(),
+              testing::HasSubstr("1 of 3 power cuts"));
 }
 
 TEST(Messages, BothLanguagesHaveEverySentenceWithTheSamePlaces) {
@@ -46,7 +54,8 @@ TEST(Messages, BothLanguagesHaveEverySentenceWithTheSamePlaces) {
     const auto english = places_of(entry.english);
     EXPECT_EQ(english, places_of(entry.german)) << entry.name;
     for (const std::string& place : english)
-      EXPECT_TRUE(std::regex_match(place, std::regex(R"(\{[0-9]\})"))) << entry.name << place;
+      EXPECT_TRUE(std::regex_match(place, std::regex(R"(\{([0-9]|[a-z_]+)\})")))
+          << entry.name << place;
     EXPECT_TRUE(names.insert(entry.name).second) << entry.name;
   }
 }

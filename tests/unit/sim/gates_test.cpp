@@ -25,6 +25,9 @@ class Upgrades : public Simulation {
     faults = 0;
     const GateTests tests{.faults = with_gated(), .of_nights = pluck(others, &Scenario::name)};
     as_harness([&] { report = run_gate(cluster, tests, settings, {}).value().report; });
+    const auto folder =
+        make_unique_folder(settings.runs, format_utc_compact(wall_now()) + "-gate").value();
+    EXPECT_TRUE(write_report(folder, "gate", report, Language::english));
     return {report.outcome, faults};
   }
 
@@ -51,6 +54,8 @@ TEST(SimulatedGate, StopsAnUpgradeThatSlowsRecoveryAndLetsTheNextOnePass) {
     EXPECT_EQ(home.report.comparison.value().outcome, Verdict::fail);
     EXPECT_THAT(pluck(home.report.plan.changes, &SettingChange::now),
                 ::testing::ElementsAre("6.2.0", "6.2.0", "6.2.0"));
+    home.model.traits.libc = "2.36-10";
+    EXPECT_EQ(home.gate(), std::pair(Verdict::fail, 5)) << "the slow runs are not the base";
     home.model.traits = {.kernel = "6.2.1"};
     EXPECT_EQ(home.gate(), std::pair(Verdict::pass, 5));
   });

@@ -32,8 +32,11 @@ void judge_image_way(const ClusterFacts& /*facts*/, Look& look) {
   const auto next = pod_to_judge(look, true);
   if (!next) return;
   look.at(next->node());
+  // A trial knows a digest only if it got the image from a registry, as the serving node would.
+  const UpgradeTarget& target = look.facts.target;
+  const bool can_be_pulled = !target.was_tried || !target.tried_image.empty();
   for (const NextImage& image : next->images())
-    if (image.is_missing)
+    if (image.is_missing && (image.policy == "Never" || !can_be_pulled))
       look.found(
           {image.policy == "Never" ? Msg::roll_image_never : Msg::roll_image_missing, {image.name}},
           "crictl pull " + shell_quote_word(image.name));

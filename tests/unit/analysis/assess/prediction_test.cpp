@@ -106,6 +106,31 @@ TEST_F(Predicted, AServiceThatDoesNotStartAfterACutRulesOutDataHaAndLeads) {
   EXPECT_NE(cost("prod").data.basis, Basis::predicted) << "no copy that was read tells the loss";
 }
 
+TEST_F(Predicted, AManagerThatRunsOnlyOnThePrimaryPromotesNobody) {
+  enter_anywhere();
+  ASSERT_TRUE(world.plant("prod", "drbd", "== end", "== managers\ndrbd-reactor\n== end"));
+  EXPECT_EQ(cost("prod").time.until, Until::person);
+}
+
+TEST_F(Predicted, WhatMayPromoteByAScriptIsUnknownAndNotAbsent) {
+  enter_anywhere();
+  ASSERT_TRUE(world.plant("mirror", "host", "== end",
+                          "== running-units\nkeepalived.service loaded active running\n== end"));
+  EXPECT_EQ(cost("prod").time.until, Until::unknown);
+  EXPECT_THAT(cost("prod").time.note.english(), HasSubstr("takeover_after"));
+}
+
+TEST_F(Predicted, ARunOnAnotherInventoryProvesNothing) {
+  add_run(NeedKind::data_power, "prod").environment["inventory: image"] = "old";
+  const Rows runs = rows_of(faults);
+  Environment now = runs.front()->settings->values;
+  EXPECT_EQ(assess_runs(runs, {.installed = Installed(now, {})})->counted, 1U);
+  now["inventory: image"] = "new";
+  const Assessment changed = assess_runs(runs, {.installed = Installed(now, {})}).value();
+  EXPECT_EQ(changed.counted, 0U);
+  EXPECT_EQ(changed.left_out.at(0).text.id, Msg::assess_outdated);
+}
+
 TEST_F(Predicted, ARealCutCountsAsOneOfTwenty) {
   add_run(NeedKind::data_power, "prod");
   const auto doubt_with = [this](std::uint64_t copies) {

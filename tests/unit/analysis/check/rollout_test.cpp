@@ -82,8 +82,13 @@ TEST_F(Rollouts, TwoVersionsNeverShareTheVolumeEvenWithoutASurge) {
 
 TEST_F(Rollouts, AMissingImageIsDownloadedByTheTriedDigestBeforeThePodEnds) {
   const std::string digest = "docker.io/opencloudeu/opencloud@sha256:" + std::string(64, 'a');
+  EXPECT_THAT(tried("opencloudeu/opencloud:8", digest).found_rules(),
+              testing::Contains("upgrade.image"));
+  plant(R"("imagePullPolicy":"Never")", R"("imagePullPolicy":"IfNotPresent")");
   const LintReport report = tried("opencloudeu/opencloud:8", digest);
-  EXPECT_THAT(report.found_rules(), ElementsAre("upgrade.search-index", "upgrade.image"));
+  EXPECT_THAT(report.found_rules(), ElementsAre("upgrade.search-index"));
+  EXPECT_THAT(tried("opencloudeu/opencloud:8").found_rules(), testing::Contains("upgrade.image"))
+      << "the standby had it already, so nobody knows that it can be pulled";
   const std::string commands = join(commands_of(report.rollout.stages), "\n");
   const std::size_t change = commands.find("set image deployment/cloud cloud=" + digest);
   ASSERT_NE(change, std::string::npos) << commands;

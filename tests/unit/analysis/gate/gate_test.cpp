@@ -39,7 +39,7 @@ Environment made_on(const std::string& drbd, const Inventory& inventory) {
 RunSummary run(const std::string& id, const std::string& scenario, const std::string& drbd,
                const Inventory& inventory = usual()) {
   RunSummary run;
-  run.folder = id;
+  run.run_id = run.folder = id;
   run.scenario = scenario;
   run.started_utc = "2027-01-01T02:00:00Z";
   run.counts = true;
@@ -54,11 +54,17 @@ Installed today(const Inventory& inventory = usual()) {
   return {made_on(kNew, inventory), inventory};
 }
 
+GatePlan plan_for(const std::vector<Scenario>& wanted, const std::vector<RunSummary>& past,
+                  const Installed& installed, std::size_t repeats,
+                  const std::vector<PastGate>& gates = {}) {
+  return plan_gate(wanted, {.cluster = "home", .runs = past, .gates = gates}, installed, repeats);
+}
+
 GateReport judged(const std::vector<RunSummary>& past, const std::vector<Scenario>& wanted,
                   State rehearsal = State::made, std::optional<Verdict> compared = {}) {
   GateReport gate;
   gate.rehearsal = {rehearsal, Verdict::pass};
-  gate.plan = plan_gate(wanted, past, today(), 1);
+  gate.plan = plan_for(wanted, past, today(), 1);
   if (compared) {
     ScenarioComparison kill;
     kill.scenario = "kill";
@@ -88,7 +94,7 @@ TEST(Gate, TellsBeforeAndAfterByTheVersions) {
                                run("3", "fill", kOld), run("4", "kill", kOld),
                                run("5", "kill", kNew)};
   past[3].counts = false;
-  GatePlan plan = plan_gate({gated("kill"), gated("fill")}, past, today(), 1);
+  GatePlan plan = plan_for({gated("kill"), gated("fill")}, past, today(), 1);
   ASSERT_EQ(plan.changes.size(), 1U);
   EXPECT_EQ(plan.changes[0].what, "drbd@prod");
   EXPECT_EQ(plan.changes[0].before, kOld);
@@ -98,7 +104,7 @@ TEST(Gate, TellsBeforeAndAfterByTheVersions) {
   EXPECT_THAT(plan.scenarios[1].before, ElementsAre("3"));
   EXPECT_THAT(plan.scenarios[1].now, IsEmpty());
   EXPECT_EQ(plan.next_missing(), "fill");
-  plan = plan_gate({gated("kill"), gated("fill")}, past, today(), 2);
+  plan = plan_for({gated("kill"), gated("fill")}, past, today(), 2);
   EXPECT_EQ(plan.next_missing(), "fill") << "the one with the fewest first";
   EXPECT_THAT(plan.scenarios[0].before, ElementsAre("1", "2")) << "one state has too few";
 }
@@ -119,23 +125,23 @@ TEST(Gate, ListsEveryChangeAndCountsNoRunFromBeforeIt) {
     Inventory now = usual();
     now[group][name] = value;
     if (value.empty()) now[group].erase(name);
-    const GatePlan plan = plan_gate({gated("kill")}, {earlier}, today(now), 1);
+    const GatePlan plan = plan_for({gated("kill")}, {earlier}, today(now), 1);
     ASSERT_THAT(pluck(plan.changes, &SettingChange::what), ElementsAre(what));
     EXPECT_EQ(plan.changes[0].now, value);
     EXPECT_THAT(plan.scenarios[0].now, IsEmpty()) << what;
   }
-  EXPECT_FALSE(plan_gate({gated("kill")}, {earlier}, today(), 1).next_missing());
+  EXPECT_FALSE(plan_for({gated("kill")}, {earlier}, today(), 1).next_missing());
 }
 
 TEST(Gate, ARunWhoseFolderIsGoneStillShowsThatSomethingHasChanged) {
   Inventory now = usual();
   now["package@prod"]["libc6"] = "2.36-10";
-  const GatePlan plan = plan_gate({}, {run("", "rehearsal", kNew)}, today(now), 1);
+  const GatePlan plan = plan_for({}, {run("", "rehearsal", kNew)}, today(now), 1);
   EXPECT_THAT(pluck(plan.changes, &SettingChange::what), ElementsAre("package@prod"));
 }
 
 TEST(Gate, ARunWithoutAnInventoryIsOnlyABase) {
-  const GatePlan plan = plan_gate({gated("kill")}, {run("1", "kill", kNew, {})}, today(), 1);
+  const GatePlan plan = plan_for({gated("kill")}, {run("1", "kill", kNew, {})}, today(), 1);
   EXPECT_THAT(plan.scenarios[0].before, ElementsAre("1"));
   EXPECT_THAT(plan.scenarios[0].now, IsEmpty());
   EXPECT_THAT(plan.changes, IsEmpty());
@@ -166,6 +172,65 @@ TEST(Gate, AViolationStandsInTheHeadline) {
   past[1].counts = false;
   EXPECT_THAT(headline(), ElementsAre("VIOLATED: kill")) << "the repeat does not hide it";
   EXPECT_THAT(caveats(judged(past, {})), ElementsAre("VIOLATED: kill")) << "nor not naming it";
+}
+
+RunSummary failing(RunSummary run, const std::string& check) {
+  run.verdict = RunVerdict::violated;
+  run.failed = {check};
+  return run;
+}
+
+TEST(Gate, ABrokenInvariantIsStopWhateverElseIsKnown) {
+  for (const char* const check : {"single-primary", "no-split-brain", "block-loss", "write-order"})
+    for (const bool counts : {true, false})
+      for (const bool failed_before : {true, false})
+        for (const auto& wanted : {std::vector{gated("kill")}, std::vector<Scenario>()}) {
+          std::vector<RunSummary> past{failing(run("2", "kill", kNew), check),
+                                       run("3", "kill", kNew)};
+          past.front().counts = counts;
+          if (failed_before) past.insert(past.begin(), failing(run("1", "kill", kOld), check));
+          const GateReport gate = judged(past, wanted, State::made, Verdict::pass);
+          EXPECT_EQ(gate.outcome, Verdict::fail) << check;
+          EXPECT_THAT(gate.why.english(), testing::StartsWith("The data was not safe under kill"));
+          EXPECT_TRUE(gate.is_held()) << "no further fault is injected";
+        }
+}
+
+TEST(Gate, AnotherViolationPassesOnlyIfItIsOldOrAccepted) {
+  const auto outcome = [](const std::vector<RunSummary>& past) {
+    return judged(past, {gated("kill")}, State::made, Verdict::pass).outcome;
+  };
+  const RunSummary slow = failing(run("2", "kill", kNew), "rto");
+  RunSummary broke_off = slow;
+  broke_off.counts = false;
+  RunSummary accepted = failing(run("3", "kill", kNew), "rto");
+  accepted.accepted.emplace().state = Acceptance::State::holds;
+  EXPECT_EQ(outcome({slow}), Verdict::unknown);
+  EXPECT_EQ(outcome({broke_off, run("3", "kill", kNew)}), Verdict::unknown);
+  EXPECT_EQ(outcome({run("1", "kill", kOld), slow}), Verdict::unknown);
+  EXPECT_EQ(outcome({failing(run("1", "kill", kOld), "rpo"), slow}), Verdict::unknown);
+  EXPECT_EQ(outcome({failing(run("1", "kill", kOld), "rto"), slow}), Verdict::pass);
+  EXPECT_EQ(outcome({slow, accepted}), Verdict::pass);
+}
+
+TEST(Gate, AFurtherChangeDoesNotClearAStop) {
+  const std::vector<RunSummary> past{run("good", "kill", "8.4.10"), run("slow", "kill", kOld),
+                                     run("slow-at-night", "kill", kOld)};
+  std::vector<PastGate> gates{{.worse_runs = {"slow"}}};
+  const auto base = [&] { return plan_for({gated("kill")}, past, today(), 1, gates).scenarios[0]; };
+  EXPECT_THAT(base().before, ElementsAre("good"));
+  GateReport unnamed;
+  unnamed.rehearsal = {State::made, Verdict::pass};
+  unnamed.plan = plan_for({}, past, today(), 1, gates);
+  judge_gate(unnamed);
+  EXPECT_EQ(unnamed.outcome, Verdict::unknown);
+  EXPECT_THAT(unnamed.why.english(), HasSubstr("--scenario kill"));
+  const Installed rolled_back(made_on("8.4.10", usual()), usual());
+  EXPECT_FALSE(plan_for({}, past, rolled_back, 1, gates).scenarios.at(0).awaits_repeat);
+  gates.push_back({.passed_runs = {"slow"}});  // with a wider tolerance
+  EXPECT_THAT(base().before, ElementsAre("slow", "slow-at-night"));
+  EXPECT_EQ(judged({failing(run("1", "kill", kOld), "no-split-brain")}, {}).outcome,
+            Verdict::unknown);
 }
 
 TEST(Gate, AfterAnUpgradeTheComparisonDecides) {
@@ -233,7 +298,7 @@ TEST(Gate, AFailedRehearsalHoldsUntilSomethingChanges) {
   failed.verdict = RunVerdict::violated;
   EXPECT_EQ(earlier_rehearsal({failed}, today()).verdict, Verdict::fail);
   EXPECT_EQ(earlier_rehearsal({failed}, today({})).state, State::none);
-  EXPECT_THAT(plan_gate({}, {failed}, today(), 1).scenarios, IsEmpty()) << "it is no fault";
+  EXPECT_THAT(plan_for({}, {failed}, today(), 1).scenarios, IsEmpty()) << "it is no fault";
 }
 
 }  // namespace

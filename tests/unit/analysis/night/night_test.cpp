@@ -105,6 +105,12 @@ TEST(NightPlan, WhatWasProvenBeforeAnUpgradeIsNotProven) {
   EXPECT_EQ(turns[1].last_proof, past[1].started_utc);
 }
 
+TEST(NightPlan, AfterAChangeTheScenarioThatHasWaitedLongestLeads) {
+  const std::vector<Scenario> scenarios{scenario("a"), scenario("b")};
+  const std::vector<RunSummary> past{run("b", 3), run("a", 4), run("other", 6)};
+  EXPECT_THAT(names(night_turns(scenarios, past, {})), ElementsAre("b", "a"));
+}
+
 TEST(NightPlan, SearchesAndRunbooksRunOnlyIfTaggedNightly) {
   Scenario threshold = scenario("threshold");
   threshold.threshold.emplace();

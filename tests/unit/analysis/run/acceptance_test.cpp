@@ -8,7 +8,7 @@
 
 #include "harness/analysis/night/tell.h"
 #include "harness/analysis/run/to_accept.h"
-#include "harness/analysis/trend/trend.h"
+#include "harness/analysis/status/status.h"
 #include "reports/json/night_metrics.h"
 #include "reports/pages/night_message.h"
 #include "reports/render.h"
@@ -193,12 +193,12 @@ TEST(Acceptance, ANightIsRedOnlyForWhatIsWorse) {
 TEST(Acceptance, TheTrendShowsItAndIsNotAlarmed) {
   const RunSummary accepted = past(run_with({.rto_max = std::chrono::seconds(120)}), 1);
   const auto trend = [](const RunSummary& run) {
-    return render(trend_of({"homelab", {run}, {}, {}}, run.started_utc));
+    return render(status_of({{"homelab", {run}}, run.started_utc}));
   };
-  EXPECT_THAT(trend(accepted),
-              AllOf(HasSubstr("GOOD"), HasSubstr("VIOLATED"), HasSubstr("no worse than you")));
+  EXPECT_THAT(trend(accepted), AllOf(HasSubstr("No risk is known."), HasSubstr("VIOLATED"),
+                                     HasSubstr("accepted until")));
   EXPECT_THAT(trend(past(assembled(mocks::kill_prod()), 1)),
-              AllOf(HasSubstr("violates an expectation"), Not(HasSubstr("GOOD"))));
+              AllOf(HasSubstr("does not recover by itself in"), Not(HasSubstr("No risk"))));
 }
 
 }  // namespace

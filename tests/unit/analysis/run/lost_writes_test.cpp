@@ -154,6 +154,15 @@ TEST(Blocks, UnauditedBlocksKeepTheClassUnknown) {
   EXPECT_THAT(render(report), HasSubstr("unknown (150 not read back)"));
 }
 
+TEST(Advice, AServiceThatDoesNotStartAfterACutComesBeforeAnyFailover) {
+  const mocks::SyntheticRun run = mocks::kill_prod();
+  RunReport report = assembled(run);
+  drop_advice(report);
+  report.rpo.cuts.own.does_not_start = 1;
+  suggest(report, {}, run.cluster, {});
+  EXPECT_THAT(report.next_steps.at(0).english(), HasSubstr("dioread_lock"));
+}
+
 TEST(Blocks, ARunWithoutACanaryIsJudgedAsBefore) {
   const RunReport report = assembled(mocks::kill_prod({.attended = true}));
   EXPECT_FALSE(report.blocks);

@@ -216,7 +216,7 @@ TEST_F(RunFolders, AssessmentReadsThemAndSaysWhatIsUntested) {
 }
 
 // What makes `assess` go on where it was stopped, and count the runs of nights, and nights its own.
-TEST_F(RunFolders, ARunProvesTheSameScenarioWithTheSameVersions) {
+TEST_F(RunFolders, ARunProvesTheSameScenarioOnTheSameInventory) {
   const mocks::SyntheticRun run = mocks::kill_prod();
   const fs::path folder = write_run("a", run, "2026-11-23T03:12:05Z");
   const auto read = [&] {
@@ -226,14 +226,20 @@ TEST_F(RunFolders, ARunProvesTheSameScenarioWithTheSameVersions) {
     return std::vector<RunSummary>{read_summary(folder).value()};
   };
   std::vector<RunSummary> past = read();
-  const auto proven = [&past](const Scenario& scenario, const Versions& today) {
+  const auto proven = [&past](const Scenario& scenario, const Installed& today) {
     return !proofs_of(scenario, past, today).empty();
   };
-  const Versions same = newest_versions(past);
-  EXPECT_EQ(same.at("drbd@prod"), "8.4.11");
-  EXPECT_EQ(same.count("ernstfall"), 0U);
+  const Installed same = Installed::last_seen_in(past);
+  const auto with = [&past](const std::string& key, const std::string& value) {
+    Environment now = past.front().settings->values;
+    now[key] = value;
+    return Installed(now, {});
+  };
   EXPECT_TRUE(proven(run.scenario, same));
-  EXPECT_FALSE(proven(run.scenario, {{"drbd@prod", "8.4.12"}}));
+  EXPECT_TRUE(proven(run.scenario, with("version: ernstfall", "9.0.0")));
+  EXPECT_FALSE(proven(run.scenario, with("version: drbd@prod", "8.4.12")));
+  EXPECT_FALSE(proven(run.scenario, with("inventory: image", "another")));
+  EXPECT_FALSE(proven(run.scenario, Installed())) << "it is not known what is installed";
   Scenario changed = run.scenario;
   changed.faults.front().hold += std::chrono::seconds(1);
   EXPECT_FALSE(proven(changed, same));

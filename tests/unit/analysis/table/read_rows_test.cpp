@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/analysis/overview/overview.h"
+#include "harness/analysis/status/status.h"
 #include "harness/analysis/table/memory_file.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_nights.h"
@@ -20,7 +20,7 @@ class KeptRowsOfNights : public testing::Test {
   std::filesystem::path runs() const { return temp_.path() / "runs"; }
   std::string page(Language language = Language::german) const {
     const Overview overview = read_overview({runs()}, mocks::nights_catalogue()).value();
-    return render(overview, {Format::markdown, language}) + render_json(overview);
+    return render(report_of_runs(overview), {Format::markdown, language}) + render_json(overview);
   }
   Row row(const char* name) const {
     return read_rows({runs() / name}, mocks::nights_catalogue()).value().at(0);

@@ -6,6 +6,7 @@
 
 #include <limits>
 
+#include "harness/analysis/status/status.h"
 #include "harness/analysis/trend/chart.h"
 #include "harness/analysis/trend/doubt.h"
 #include "reports/render.h"
@@ -147,8 +148,8 @@ TEST(Trend, AChangeStandsBesideWhatElseChangedThen) {
   ASSERT_THAT(row.shifts[0].changes, SizeIs(1));
   EXPECT_EQ(row.shifts[0].changes[0].started_utc, utc_of(24));
   EXPECT_EQ(row.shifts[0].changes[0].change.now, "9.2.11");
-  const std::string page = render(trend);
-  EXPECT_THAT(page, testing::AllOf(HasSubstr("SLOWER"), HasSubstr("drbd@prod")));
+  const std::string page = render(status_of({{"home", runs}, utc_of(36)}));
+  EXPECT_THAT(page, testing::AllOf(HasSubstr("have grown in the test"), HasSubstr("drbd@prod")));
 }
 
 TEST(Trend, SlowerAnswersAreFollowedLikeOutages) {
@@ -167,7 +168,7 @@ TEST(Trend, SlowerAnswersAreFollowedLikeOutages) {
   ASSERT_THAT(row.latency_shifts, SizeIs(1));
   EXPECT_EQ(row.latency_shifts[0].since_utc, utc_of(25));
   EXPECT_TRUE(row.is_slower());
-  EXPECT_THAT(render(slower, {Format::markdown}),
+  EXPECT_THAT(render(ClusterStatus{slower}, {Format::markdown}),
               testing::AllOf(HasSubstr("answers during the fault have been slower since"),
                              HasSubstr("(before: 20 ms)")));
   EXPECT_FALSE(trend_with(80).scenarios.at(0).is_slower()) << "nobody notices 20 ms";
@@ -296,8 +297,8 @@ TEST(Trend, EverySentenceIsInTheCatalogue) {
   nights[2].ended_by = NotRun::window;
   const PastThreshold limit{"s",     "",    "home", "ha", utc_of(3), "net.delay: delay",
                             "found", "1ms", "2ms"};
-  const TrendReport trend =
-      trend_of({"home", slower_since_an_upgrade(), nights, {limit}}, utc_of(36));
+  const ClusterStatus trend =
+      status_of({{"home", slower_since_an_upgrade(), nights, {limit}}, utc_of(36)});
   for (const std::string& text : {render(trend, {Format::html, Language::marked}),
                                   render(trend, {Format::console, Language::marked})}) {
     auto words = mocks::unmarked_words(text);

@@ -165,7 +165,7 @@ TEST_F(Program, ReportOfSeveralRunsIsAnOverview) {
   const fs::path runs = meta.parent_path().parent_path();
   const ProcessResult result = run({"report", runs.string()});
   EXPECT_EQ(result.exit_code, 0) << result.err;
-  EXPECT_THAT(result.out, AllOf(HasSubstr("Overview of 2 runs"), HasSubstr("0 of 2 runs count"),
+  EXPECT_THAT(result.out, AllOf(HasSubstr("Status of c"), HasSubstr("has no result yet"),
                                 HasSubstr("a: not readable"), HasSubstr("b: not readable")));
   for (const char* name : {"overview.html", "overview.md", "overview.json"})
     EXPECT_TRUE(fs::exists(runs / name)) << name;
@@ -176,7 +176,7 @@ TEST_F(Program, ReportOfSeveralRunsIsAnOverview) {
   const ProcessResult german =
       run({"report", a, (runs / "b").string(), "--lang", "de", "--output", "out"});
   EXPECT_EQ(german.exit_code, 0) << german.err;
-  EXPECT_THAT(german.out, HasSubstr("2 Läufe"));
+  EXPECT_THAT(german.out, HasSubstr("Läufe, die nicht zählen"));
   EXPECT_TRUE(fs::exists(folder_.path() / "out" / "overview.html"));
   for (const Argv& wrong :
        {Argv{"report", runs.string(), "--format", "junit"}, Argv{"report", runs.string(), a},

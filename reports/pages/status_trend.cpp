@@ -1,59 +1,17 @@
-// trend: the page of a trend: the current state, lasting changes, which nights fell
-// short, and each scenario's outages over time.
-#include "harness/analysis/trend/trend.h"
-
+// status_trend: the lower part of the status page: lasting changes, each scenario's outages over
+// time, and the nights that fell short.
 #include <algorithm>
-#include <functional>
 
 #include "harness/analysis/trend/chart.h"
 #include "harness/foundation/lang/messages.h"
 #include "reports/pages/night_words.h"
-#include "reports/pages/overview_chart.h"
+#include "reports/pages/outage_chart.h"
 #include "reports/pages/rehearsal.h"
 #include "reports/pages/run_words.h"
-#include "reports/render.h"
+#include "reports/pages/status_sections.h"
 
 namespace ernstfall {
 namespace {
-
-constexpr std::size_t kMostChangesInCell = 3;
-
-template <typename Has>
-std::vector<Text> rows_that(const TrendReport& trend, Has has) {
-  std::vector<Text> names;
-  for (const TrendScenario& row : trend.scenarios)
-    if (has(row)) names.emplace_back(row.scenario);
-  return names;
-}
-
-Finding trend_finding(const TrendReport& trend) {
-  const auto all = CountValue{trend.scenarios.size()};
-  if (trend.scenarios.empty())
-    return {Tone::unclear, Msg::unknown,
-            trend.thresholds.empty() ? Msg::trend_nothing : Msg::trend_only_searches};
-  const auto dirty = rows_that(
-      trend, [](const TrendScenario& row) { return row.runs.back().verdict == RunVerdict::dirty; });
-  if (!dirty.empty()) return {Tone::alarm, Msg::verdict_dirty, {Msg::trend_dirty, {dirty}}};
-  const auto violated = rows_that(trend, std::mem_fn(&TrendScenario::breaks_expectation));
-  if (!violated.empty())
-    return {Tone::bad,
-            Msg::verdict_violated,
-            {Msg::trend_violated, {CountValue{violated.size()}, all, violated}}};
-  if (const auto longer = rows_that(trend, std::mem_fn(&TrendScenario::is_slower)); !longer.empty())
-    return {Tone::bad, Msg::trend_word_slower, {Msg::trend_slower, {longer}}};
-  const auto unproven = rows_that(trend, [](const TrendScenario& row) { return !row.proof; });
-  if (!unproven.empty())
-    return {Tone::unclear,
-            Msg::verdict_inconclusive,
-            {Msg::trend_unproven, {CountValue{unproven.size()}, all, unproven}}};
-  const auto accepted =
-      rows_that(trend, [](const TrendScenario& row) { return is_accepted(row.proof->accepted); });
-  if (!accepted.empty())
-    return {Tone::good,
-            Msg::ni_word_good,
-            {Msg::accept_none_worse, {CountValue{accepted.size()}, all, accepted}}};
-  return {Tone::good, Msg::ni_word_good, {Msg::trend_good, {all}}};
-}
 
 // "PASS"; what came after it, where that proves nothing.
 Cell proof_cell(const TrendScenario& row) {
@@ -66,19 +24,6 @@ Cell proof_cell(const TrendScenario& row) {
   Cell cell = verdict_cell(*row.proof);
   if (newest.run_id != row.proof->run_id)
     cell.notes.push_back({Msg::trend_newest_was, {inner(words_for(newest.verdict))}});
-  return cell;
-}
-
-// "3 days", and version changes since then.
-Cell proof_age_cell(const TrendScenario& row) {
-  if (!row.proof_age_days) return Text();
-  const auto days = static_cast<std::uint64_t>(*row.proof_age_days);
-  Cell cell(days == 0 ? Text(Msg::trend_today) : Text(Msg::trend_days, {CountValue{days}}));
-  const std::size_t shown = std::min(row.after_proof.size(), kMostChangesInCell);
-  for (std::size_t i = 0; i < shown; ++i)
-    cell.notes.push_back({Msg::trend_since_then, {inner(change_text(row.after_proof[i]))}});
-  if (row.after_proof.size() > shown)
-    cell.notes.push_back({Msg::overview_and_more, {CountValue{row.after_proof.size() - shown}}});
   return cell;
 }
 
@@ -118,27 +63,18 @@ constexpr std::size_t kMostShifts = 3;  // of a scenario
 
 Section standing(const TrendReport& trend) {
   Table table;
-  table.columns = {{Msg::trend_col_now, false, Column::verdict},
-                   {Msg::fact_scenario},
-                   {Msg::ni_col_since},
-                   {Msg::run_cut_off},
-                   {Msg::ni_col_allowed},
-                   {Msg::run_latency},
-                   {Msg::run_lost},
-                   {Msg::trend_col_trend},
-                   {Msg::trend_col_age}};
+  table.columns = {{Msg::fact_scenario}, {Msg::trend_col_now, false, Column::verdict},
+                   {Msg::ni_col_since},  {Msg::status_col_whole},
+                   {Msg::run_latency},   {Msg::trend_col_trend}};
   table.caption = Msg::trend_scenarios_caption;
   table.is_main = true;
   for (const TrendScenario& row : trend.scenarios) {
     const RunSummary& shown = row.proof ? *row.proof : row.runs.back();
-    Cell lost(lost_count_text(shown));
-    if (shown.lost_or_unreadable() > 0) lost.tone = Tone::bad;
-    table.rows.push_back({proof_cell(row), row.scenario, time_text(row.since_utc),
-                          outage_cell(shown), allowed_text(shown.outage_allowed_ms),
-                          latency_text(shown), std::move(lost), trend_cell(row),
-                          proof_age_cell(row)});
+    const OutageValue whole{shown.outage.lower_ms, shown.outage.upper_ms, shown.outage.observed};
+    table.rows.push_back({row.scenario, proof_cell(row), time_text(row.since_utc), whole,
+                          latency_text(shown), trend_cell(row)});
   }
-  return {Msg::overview_matrix, {std::move(table)}};
+  return {Msg::status_over_time, {std::move(table)}};
 }
 
 Text time_if_known(const std::optional<double>& ms) {
@@ -148,7 +84,9 @@ Text time_if_known(const std::optional<double>& ms) {
 // The console has room for the last few rows only.
 Section newest_rows(Msg title, Table table, const View& view) {
   constexpr std::size_t kMostBriefRows = 5;
-  table.rows.resize(std::min(table.rows.size(), view.brief() ? kMostBriefRows : kMostNights));
+  constexpr std::size_t kMostRows = 12;
+  table.rows.resize(std::min(table.rows.size(), view.brief() ? kMostBriefRows : kMostRows));
+  table.is_main = true;
   return {title, {std::move(table)}};
 }
 
@@ -266,23 +204,8 @@ Section nights_that_fell_short(const TrendReport& trend) {
   return section;
 }
 
-Section limits(const TrendReport& trend) {
-  Table table;
-  table.columns = {{Msg::fact_scenario},
-                   {Msg::trend_col_varied},
-                   {Msg::trend_col_held},
-                   {Msg::trend_col_failed},
-                   {Msg::overview_col_started}};
-  table.caption = Msg::trend_thresholds_caption;
-  for (const PastThreshold& one : trend.thresholds)
-    table.rows.push_back(
-        {with_note(one.scenario, one.is_finished() ? Text() : Msg::search_not_finished), one.vary,
-         one.held, one.failed, UtcValue{one.started_utc}});
-  return {Msg::trend_thresholds, {std::move(table)}};
-}
-
 // The newest first.
-Table run_table(const TrendScenario& row) {
+Table run_table(const TrendScenario& row, const View& view) {
   Table table{Msg::overview_runs,
               {{Msg::fact_run},
                {Msg::overview_col_started},
@@ -292,51 +215,42 @@ Table run_table(const TrendScenario& row) {
                {Msg::run_lost}}};
   table.folded = true;
   for (auto run = row.runs.rbegin(); run != row.runs.rend() && table.rows.size() < kMostBars; ++run)
-    table.rows.push_back({run->folder.empty()
-                              ? Cell(run->run_id)
-                              : Cell(Link{run->run_id + "/report.html", run->run_id}),
+    table.rows.push_back({run->folder.empty() ? Cell(run->run_id)
+                                              : Cell(link_to_run(run->folder, run->run_id, view)),
                           UtcValue{run->started_utc}, verdict_cell(*run), outage_cell(*run),
                           latency_text(*run), lost_count_text(*run)});
   return table;
 }
 
 // Stacked so that the days line up; the first one explains how to read them.
-Section charts(const TrendReport& trend, Language language) {
+Section charts(const TrendReport& trend, const View& view) {
   Section section{Msg::overview_chart};
   for (const TrendScenario& row : trend.scenarios) {
     const auto bars = std::span(row.runs).last(std::min(row.runs.size(), kMostBars));
-    if (bars.size() < 2) continue;
+    if (bars.size() < 2 || bars.back().rehearsal) continue;
     std::vector<std::string> changed;
     for (const TrendShift& shift : row.shifts) changed.push_back(shift.since_utc);
-    Picture picture = outage_chart(bars, language, changed);
+    Picture picture = outage_chart(bars, view.language, changed);
     picture.title = row.scenario;
     picture.caption = section.parts.empty()
                           ? sentences(Msg::overview_chart_legend, Msg::trend_chart_lines)
                           : Text();
     section.parts.emplace_back(std::move(picture));
-    section.parts.emplace_back(run_table(row));
+    section.parts.emplace_back(run_table(row, view));
   }
   return section;
 }
 
 }  // namespace
 
-Document page_of(const TrendReport& trend, const View& view) {
-  Document page;
-  page.title = {Msg::trend_title, {trend.cluster}};
-  page.about = {{{}, UtcValue{trend.now_utc}}};
-  page.finding = trend_finding(trend);
-  page.sections = {standing(trend),
-                   shifts(trend),
-                   charts(trend, view.language),
-                   newest_rows(Msg::trend_rehearsals, rehearsals_table(trend), view),
-                   newest_rows(Msg::trend_failovers, failovers_table(trend), view),
-                   newest_rows(Msg::trend_months, months_table(trend), view),
-                   nights_that_fell_short(trend),
-                   limits(trend)};
-  page.footer = Msg::trend_footer;
-  page.wide = true;
-  return page;
+std::vector<Section> trend_sections(const TrendReport& trend, const View& view) {
+  return {standing(trend),
+          shifts(trend),
+          charts(trend, view),
+          newest_rows(Msg::trend_rehearsals, rehearsals_table(trend), view),
+          newest_rows(Msg::trend_failovers, failovers_table(trend), view),
+          newest_rows(Msg::trend_months, months_table(trend), view),
+          nights_that_fell_short(trend)};
 }
 
 }  // namespace ernstfall

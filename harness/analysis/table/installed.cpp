@@ -1,5 +1,5 @@
-// changes: digests tell whether something has changed, and the run's inventory tells what.
-#include "harness/analysis/gate/changes.h"
+// installed: digests tell whether something has changed, and the run's inventory tells what.
+#include "harness/analysis/table/installed.h"
 
 #include "harness/foundation/core/files.h"
 
@@ -39,14 +39,25 @@ bool has_inventory(const RunSummary& run) {
 Installed::Installed(const Environment& environment, Inventory inventory)
     : values_(installed_part(environment)), inventory_(std::move(inventory)) {}
 
+Installed Installed::under(const RunSummary& run) {
+  return {run.settings->values, {}};
+}
+
+Installed Installed::last_seen_in(const std::vector<RunSummary>& past) {
+  for (auto run = past.rbegin(); run != past.rend(); ++run)
+    if (Installed seen = under(*run); seen.values_ != Environment()) return seen;
+  return {{}, {}};
+}
+
 bool Installed::is_that_of(const RunSummary& run) const {
   const auto [known, is_new] = fits_.try_emplace(run.settings);
-  if (is_new) known->second = !values_.empty() && installed_part(run.settings->values) == values_;
+  if (is_new) known->second = installed_part(run.settings->values) == values_;
   return known->second;
 }
 
 std::vector<SettingChange> Installed::changes_since(const RunSummary& run) const {
-  std::vector<SettingChange> changes = setting_changes(*run.settings, *make_settings(values_));
+  if (!values_) return {};
+  std::vector<SettingChange> changes = setting_changes(*run.settings, *make_settings(*values_));
   if (!has_inventory(run)) return changes;
   const Inventory then =
       run.folder.empty()
@@ -54,10 +65,10 @@ std::vector<SettingChange> Installed::changes_since(const RunSummary& run) const
           : parse_inventory(
                 read_file(std::filesystem::path(run.folder) / kInventoryFile).value_or(""));
   for (const SettingChange& digest :
-       entries_that_differ(installed_part(run.settings->values), values_)) {
+       entries_that_differ(installed_part(run.settings->values), *values_)) {
     if (!digest.what.starts_with(kInventoryKey)) continue;
     const std::string group = digest.what.substr(kInventoryKey.size());
-    if (then.empty()) {
+    if (then.empty() || inventory_.empty()) {
       changes.push_back({group, digest.before, digest.now});
       continue;
     }

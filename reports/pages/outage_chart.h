@@ -1,9 +1,9 @@
-// overview_chart: how long users were cut off, run by run, as inline SVG with its text.
+// outage_chart: how long users were cut off, run by run, as inline SVG with its text.
 #pragma once
 
 #include <span>
 
-#include "harness/analysis/run/run_report.h"
+#include "harness/analysis/table/summary.h"
 #include "reports/document.h"
 
 namespace ernstfall {

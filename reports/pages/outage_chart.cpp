@@ -1,6 +1,6 @@
-// overview_chart: bars in pixels from the bottom and percent from the left, so that text keeps its
+// outage_chart: bars in pixels from the bottom and percent from the left, so that text keeps its
 // size whatever the width of the page is.
-#include "reports/pages/overview_chart.h"
+#include "reports/pages/outage_chart.h"
 
 #include <fmt/core.h>
 
@@ -9,7 +9,6 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
-#include "reports/pages/overview_words.h"
 #include "reports/pages/run_words.h"
 #include "reports/writers/markup.h"
 
@@ -91,8 +90,8 @@ class OutageChart {
     return run.verdict == RunVerdict::violated ? "✕" : "✓";
   }
   std::string said_of(const RunSummary& run) const {
-    return fmt::format("{}: {} ({})", say(l_, started_text(run)), outage_in(l_, run.outage),
-                       say(l_, verdict_cell(run).text));
+    return fmt::format("{}: {} ({})", say(l_, time_text(run.started_utc)),
+                       outage_in(l_, run.outage), say(l_, verdict_cell(run).text));
   }
 
   std::string bar(std::size_t i) const {
@@ -140,9 +139,9 @@ class OutageChart {
   std::string ends() const {
     return fmt::format("<div class=\"ends\"><span>{}: {}</span><span>{}: {}</span></div>",
                        escape_html(say(l_, Msg::overview_chart_oldest)),
-                       escape_html(say(l_, started_text(runs_.front()))),
+                       escape_html(say(l_, time_text(runs_.front().started_utc))),
                        escape_html(say(l_, Msg::overview_chart_newest)),
-                       escape_html(say(l_, started_text(runs_.back()))));
+                       escape_html(say(l_, time_text(runs_.back().started_utc))));
   }
 
   Text legend() const {

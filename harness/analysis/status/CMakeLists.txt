@@ -1,0 +1,1 @@
+ernstfall_module(status ernstfall_analysis ernstfall_limits ernstfall_faults)

@@ -1,0 +1,217 @@
+// status: the page that says how a cluster stands. Its first screen has the class, the worst risks
+// and each fault's cost.
+#include <cmath>
+
+#include "harness/foundation/core/lists.h"
+#include "reports/pages/assessment_glance.h"
+#include "reports/pages/limits.h"
+#include "reports/pages/night_words.h"
+#include "reports/pages/run_words.h"
+#include "reports/pages/status_sections.h"
+
+namespace ernstfall {
+namespace status_page {
+namespace {
+
+constexpr std::size_t kLeadingRisks = 3;
+constexpr std::size_t kMostLeftOut = 40;
+
+// Without a rule that a run has missed, it is `check` that expects a person to be needed.
+Text why_not_ha(const Assessment& assessment) {
+  const RuleResult* const missed = find_by(assessment.rules, &RuleResult::state, Verdict::fail);
+  if (missed == nullptr || missed->rule == AssessRule::unattended) return Msg::status_needs_person;
+  if (missed->rule == AssessRule::target) return Msg::status_too_slow;
+  return {Msg::status_misses_rule, {inner(rule_entry(missed->rule).title)}};
+}
+
+Text class_sentence(const Assessment& assessment) {
+  const bool is_certain = assessment.cluster_class != ClusterClass::unknown;
+  if (assessment.is_in_docker && !is_certain) return Msg::limit_docker;
+  switch (assessment.at_most) {
+    case ClusterClass::unsafe:
+      return Msg::status_is_unsafe;
+    case ClusterClass::backup_like:
+      return Msg::status_is_backup_like;
+    case ClusterClass::data_ha:
+      return sentences(why_not_ha(assessment), is_certain ? Msg::status_keeps_uploads : Text());
+    case ClusterClass::ha:
+    case ClusterClass::unknown:
+      break;
+  }
+  return is_certain ? Msg::status_is_ha : Msg::status_no_class;
+}
+
+// A good class is not green while a risk stands.
+Finding finding_of(const ClusterStatus& status) {
+  Finding finding{Tone::unclear, Msg::status_word_unknown, Msg::status_no_class};
+  if (const auto& assessment = status.assessment) {
+    finding = class_finding(*assessment);
+    finding.meaning = class_sentence(*assessment);
+    if (finding.word == class_word(ClusterClass::unknown)) finding.word = Msg::status_word_unknown;
+  }
+  if (finding.tone == Tone::good && !status.risks.empty()) finding.tone = Tone::between;
+  return finding;
+}
+
+Text age_text(const std::string& seen_utc, const std::string& now_utc) {
+  const double seconds = parse_utc(now_utc).value_or(0) - parse_utc(seen_utc).value_or(0);
+  const auto days = static_cast<std::uint64_t>(std::max(0.0, seconds / 86'400));
+  return days == 0 ? Text(Msg::status_seen_today) : Text(Msg::status_seen_ago, {CountValue{days}});
+}
+
+Link link_to_limits(const ClusterStatus& status, const View& view) {
+  const auto page = status.runs_folder / ("limits-" + status.trend.cluster + ".html");
+  return {relative_link(page, view.folder), Msg::status_all_limits};
+}
+
+Cell risk_cell(const Risk& risk, const ClusterStatus& status, const View& view) {
+  Cell cell = with_notes(
+      risk.what,
+      {sentences(
+          {risk.is_outdated ? Msg::risk_outdated : Text(), risk.to_do,
+           risk.seen_utc.empty() ? Text() : age_text(risk.seen_utc, status.trend.now_utc)})});
+  if (view.brief()) return cell;
+  if (!risk.folder.empty()) cell.links = {link_to_run(risk.folder, Msg::status_report, view)};
+  if (risk.source == Risk::Source::limits) cell.links = {link_to_limits(status, view)};
+  return cell;
+}
+
+Paragraph tightest_limit(const LastSeen& seen) {
+  if (seen.limits.empty() || !seen.limits.front().used_share()) return {Msg::status_no_limits};
+  const Limit& first = seen.limits.front();
+  const FigureValue share{fmt::format("{:.0f} %", std::floor(*first.used_share() * 100))};
+  return {{Msg::status_runs_out_first, {inner(first.name()), first.node, share}}};
+}
+
+Section worst_risks(const ClusterStatus& status, const View& view) {
+  Items list{.numbered = true};
+  for (const Risk& risk : status.risks)
+    if (list.items.size() < kLeadingRisks) list.items.push_back(risk_cell(risk, status, view));
+  return {Msg::status_worst_risks,
+          {std::move(list), Paragraph{status.risks.empty() ? Msg::status_no_risks : Text()},
+           tightest_limit(status.seen)}};
+}
+
+Section further_risks(const ClusterStatus& status, const View& view) {
+  Items list;
+  for (std::size_t i = kLeadingRisks; i < status.risks.size(); ++i)
+    list.items.push_back(risk_cell(status.risks[i], status, view));
+  return {Msg::status_more_risks,
+          {std::move(list),
+           Paragraph{status.seen.checked_utc.empty() ? Msg::status_never_checked : Text()}}};
+}
+
+Section cluster_picture(const ClusterStatus& status, const View& view) {
+  if (!status.assessment) return {};
+  Argv single;
+  for (const NodeCost& cost : status.assessment->nodes)
+    if (cost.time.is_single_point() || contains(status.risks, &Risk::subject, "node:" + cost.node))
+      single.push_back(cost.node);
+  return {{}, {nodes_picture(*status.assessment, single, view)}};
+}
+
+Table searches_table(const TrendReport& trend, const View& view) {
+  Table table{{},
+              {{Msg::fact_scenario},
+               {Msg::trend_col_varied},
+               {Msg::trend_col_held},
+               {Msg::trend_col_failed},
+               {Msg::overview_col_started}}};
+  table.caption = Msg::trend_thresholds_caption;
+  table.is_main = true;
+  for (const PastThreshold& one : trend.thresholds) {
+    const auto page = std::filesystem::path(one.folder) / "threshold.html";
+    const Cell name = one.folder.empty() || view.brief()
+                          ? Cell(one.scenario)
+                          : Cell(Link{relative_link(page, view.folder), one.scenario});
+    table.rows.push_back({with_notes(name, {one.is_finished() ? Text() : Msg::search_not_finished}),
+                          one.vary, one.held, one.failed, UtcValue{one.started_utc}});
+  }
+  return table;
+}
+
+Section thresholds(const ClusterStatus& status, const View& view) {
+  Section section{Msg::trend_thresholds, {headroom_table(status.seen.limits)}};
+  if (!status.seen.limits_utc.empty())
+    section.parts.emplace_back(Paragraph{age_text(status.seen.limits_utc, status.trend.now_utc),
+                                         Weight::small, link_to_limits(status, view)});
+  section.parts.emplace_back(searches_table(status.trend, view));
+  return section;
+}
+
+Section last_night_and_gate(const ClusterStatus& status, const View& view) {
+  Items list;
+  const auto add = [&](const Text& word, const Text& name, const std::filesystem::path& page) {
+    Cell& item = list.items.emplace_back(labelled(name, word));
+    if (!view.brief() && !file_stamp(page).empty())
+      item.links = {{relative_link(page, view.folder), Msg::status_report}};
+  };
+  if (const auto& nights = status.trend.nights; !nights.empty())
+    add(night_finding(nights.front()).word,
+        {Msg::status_last_night, {UtcValue{nights.front().started_utc}}},
+        nights.front().folder / "night.html");
+  if (const auto& gate = status.gate)
+    add(named(kGateVerdicts, gate->outcome).words,
+        {Msg::status_last_gate, {UtcValue{gate->ended_utc}}},
+        std::filesystem::path(gate->folder) / "gate.html");
+  return {Msg::status_last, {std::move(list)}};
+}
+
+Section left_out_section(const Overview& overview) {
+  Items runs;
+  for (const RunFinding& out : overview.left_out)
+    if (runs.items.size() < kMostLeftOut)
+      runs.items.push_back(with_notes(labelled(out.run->run_id, out.text), {out.run->scenario}));
+  if (const CountValue more{overview.left_out.size() - runs.items.size()}; more.count > 0)
+    runs.items.emplace_back(Text(Msg::overview_and_more, {more}));
+  return {Msg::overview_left_out, {std::move(runs)}};
+}
+
+}  // namespace
+}  // namespace status_page
+
+Link link_to_run(const std::filesystem::path& folder, Text label, const View& view) {
+  return run_link(folder, !file_stamp(folder / "report.html").empty(), std::move(label), view);
+}
+
+Document page_of(const ClusterStatus& status, const View& view) {
+  using namespace status_page;
+  Document page;
+  page.title = {Msg::status_title, {status.trend.cluster}};
+  page.about = {{{}, time_text(status.trend.now_utc)}};
+  page.finding = finding_of(status);
+  page.sections = {worst_risks(status, view), faults_section(status, view),
+                   cluster_picture(status, view), further_risks(status, view),
+                   thresholds(status, view)};
+  std::ranges::move(trend_sections(status.trend, view), std::back_inserter(page.sections));
+  page.sections.push_back(last_night_and_gate(status, view));
+  page.footer = Msg::trend_footer;
+  page.is_dense = true;
+  return page;
+}
+
+// The cluster with the worst risk comes first.
+Document page_of(const StatusOfAll& all, const View& view) {
+  if (all.clusters.size() == 1) return page_of(all.clusters.front(), view);
+  auto clusters = pluck(all.clusters, [](const ClusterStatus& one) { return &one; });
+  std::ranges::stable_sort(clusters, std::greater(), [](const ClusterStatus* one) {
+    return one->risks.empty() ? std::nullopt : std::optional(one->risks.front().weight);
+  });
+  Document page;
+  page.title = {Msg::status_title_of_all, {CountValue{clusters.size()}}};
+  page.footer = Msg::trend_footer;
+  for (const ClusterStatus* status : clusters) {
+    Document own = page_of(*status, view);
+    page.sections.push_back({own.title, {}, own.finding, "cluster-" + status->trend.cluster});
+    std::ranges::move(own.sections, std::back_inserter(page.sections));
+  }
+  return page;
+}
+
+Document page_of(const RunsReport& report, const View& view) {
+  Document page = page_of(static_cast<const StatusOfAll&>(report), view);
+  page.sections.push_back(status_page::left_out_section(report.overview));
+  return page;
+}
+
+}  // namespace ernstfall

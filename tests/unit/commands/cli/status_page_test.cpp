@@ -1,0 +1,75 @@
+// status_page_test: the page of the mission's four faults, from runs that release 2.0.0 has stored.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <regex>
+
+#include "harness/foundation/core/files.h"
+#include "tests/unit/commands/cli/program_testing.h"
+
+namespace ernstfall::status_page_test {
+namespace {
+
+namespace fs = std::filesystem;
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+class StatusPage : public program_testing::Program {
+ protected:
+  void SetUp() override { unpack("tests/golden/four-faults/owner.tar.xz"); }
+  fs::path runs() const { return elsewhere_.path() / "runs"; }
+  std::string markdown(const std::string& language) {
+    const ProcessResult result = run({"trend", runs().string(), "--lang", language});
+    EXPECT_EQ(result.exit_code, 0) << result.err;
+    return replace_all(read_file(runs() / "index.md").value_or(""), "\u00a0", " ");
+  }
+  // The first row that names it.
+  static std::string row_of(const std::string& page, const std::string& scenario) {
+    for (const std::string& line : split(page, '\n'))
+      if (line.starts_with('|') && line.find(scenario) != std::string::npos) return line;
+    return {};
+  }
+};
+
+TEST_F(StatusPage, HasTheFiguresOfTheFourFaultsInBothLanguages) {
+  const std::string page = markdown("en");
+  EXPECT_THAT(page, AllOf(HasSubstr("This is not HA."), HasSubstr("1. A power cut would lose")));
+  EXPECT_THAT(row_of(page, "kill-prod"),
+              AllOf(HasSubstr("| does not recover by itself (back 75 s after"),
+                    HasSubstr("2 min in all"), HasSubstr("77 of 134 (on a copy)"),
+                    HasSubstr("0 of 1,939 blocks lost"), HasSubstr("backup-like")));
+  EXPECT_THAT(row_of(page, "partition-load"),
+              AllOf(HasSubstr("39 s in all"), HasSubstr("0 of 159"), HasSubstr("0 of 770")));
+  EXPECT_THAT(row_of(page, "fill-disk-prod"),
+              AllOf(HasSubstr("33 s in all"), HasSubstr("only uploads"), HasSubstr("0 of 145"),
+                    HasSubstr("in sync (blocks not tested)")));
+  EXPECT_THAT(row_of(page, "throttle-home-link"),
+              AllOf(HasSubstr("no outage"), HasSubstr("0 of 395"), Not(HasSubstr("(ha)"))));
+  EXPECT_THAT(row_of(markdown("de"), "kill-prod"),
+              AllOf(HasSubstr("erholt sich nicht von selbst"), HasSubstr("77 von 134"),
+                    HasSubstr("0 von 1.939")));
+}
+
+TEST_F(StatusPage, LinksToItsRunsAndTheyLinkBack) {
+  markdown("en");
+  ASSERT_EQ(run({"report", (runs() / "kill-prod").string()}).exit_code, 0);
+  EXPECT_THAT(read_file(runs() / "kill-prod/report.html").value(),
+              HasSubstr("href=\"../index.html\""));
+  markdown("en");
+  const std::string html = read_file(runs() / "index.html").value();
+  EXPECT_THAT(html, HasSubstr("href=\"kill-prod/report.html\""));
+  const std::regex link("href=\"([^\"]+)\"");
+  for (std::sregex_iterator at(html.begin(), html.end(), link), end; at != end; ++at)
+    EXPECT_TRUE(at->str(1).starts_with("data:") || fs::exists(runs() / at->str(1))) << at->str(1);
+}
+
+TEST_F(StatusPage, KeepsTheRisksOfRunsWhoseFoldersAreGone) {
+  markdown("en");
+  fs::remove_all(runs() / "kill-prod");
+  EXPECT_THAT(markdown("en"),
+              AllOf(HasSubstr("On a copy it lost 77 of 134"), Not(HasSubstr("(<kill-prod"))));
+}
+
+}  // namespace
+}  // namespace ernstfall::status_page_test
