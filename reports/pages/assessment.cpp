@@ -140,7 +140,13 @@ class AssessmentPage {
                    clauses(survey ? Text(Msg::glance_checked, {UtcValue{survey->utc}}) : Text(),
                            a_.has_faults() ? runs_text(a_) : Msg::glance_no_faults)}};
     page.finding = class_finding(a_);
-    page.sections = {glance_section(a_, view_), sources_section(a_, view_)};
+    if (!a_.risks.empty()) {
+      page.finding.meaning = sentences(page.finding.meaning, a_.risks.front().what);
+      if (page.finding.tone == Tone::good) page.finding.tone = Tone::between;
+    }
+    page.sections = {glance_section(a_, view_)};
+    if (view_.one_screen) return page;
+    page.sections.push_back(sources_section(a_, view_));
     if (a_.has_faults())
       page.sections.insert(
           page.sections.end(),

@@ -17,6 +17,31 @@ Tone tone_of_class(ClusterClass value) {
   return value == ClusterClass::backup_like ? Tone::between : Tone::good;
 }
 
+// Without a rule that a run has missed, it is `check` that expects a person to be needed.
+Text why_not_ha(const Assessment& assessment) {
+  const RuleResult* const missed = find_by(assessment.rules, &RuleResult::state, Verdict::fail);
+  if (missed == nullptr || missed->rule == AssessRule::unattended) return Msg::status_needs_person;
+  if (missed->rule == AssessRule::target) return Msg::status_too_slow;
+  return {Msg::status_misses_rule, {inner(rule_entry(missed->rule).title)}};
+}
+
+Text class_sentence(const Assessment& assessment) {
+  const bool is_certain = assessment.cluster_class != ClusterClass::unknown;
+  if (assessment.is_in_docker && !is_certain) return Msg::limit_docker;
+  switch (assessment.at_most) {
+    case ClusterClass::unsafe:
+      return Msg::status_is_unsafe;
+    case ClusterClass::backup_like:
+      return Msg::status_is_backup_like;
+    case ClusterClass::data_ha:
+      return sentences(why_not_ha(assessment), is_certain ? Msg::status_keeps_uploads : Text());
+    case ClusterClass::ha:
+    case ClusterClass::unknown:
+      break;
+  }
+  return is_certain ? Msg::status_is_ha : Msg::status_no_class;
+}
+
 // A link or a process can be one too, but has no column in the picture.
 Argv single_nodes(const Assessment& assessment) {
   constexpr std::array kOfParts{NeedKind::link, NeedKind::disk, NeedKind::process_dies,
@@ -73,19 +98,15 @@ Cell check_line(const LintReport& check) {
 
 Finding class_finding(const Assessment& assessment) {
   const ClusterClass value = assessment.cluster_class;
+  const Text meaning = glance::class_sentence(assessment);
+  if (value != ClusterClass::unknown)
+    return {glance::tone_of_class(value), class_word(value), meaning};
   // The headline names a good class only once runs have shown it.
-  if (value == ClusterClass::unknown && !assessment.is_in_docker) {
-    if (assessment.at_most == ClusterClass::backup_like)
-      return {Tone::between,
-              {Msg::glance_at_best, {class_word(assessment.at_most)}},
-              class_meaning(assessment.at_most)};
-    if (assessment.at_most == ClusterClass::data_ha)
-      return {Tone::unclear, Msg::glance_not_ha, Msg::glance_not_ha_meaning};
-  }
-  const bool needs_nobody =
-      value == ClusterClass::data_ha && assessment.has(AssessRule::unattended, Verdict::pass);
-  return {glance::tone_of_class(value), class_word(value),
-          needs_nobody ? Text(Msg::run_class_data_ha_unattended) : class_meaning(value)};
+  if (assessment.is_in_docker || assessment.at_most == ClusterClass::ha)
+    return {Tone::unclear, class_word(value), meaning};
+  if (assessment.at_most == ClusterClass::data_ha)
+    return {Tone::unclear, Msg::glance_not_ha, meaning};
+  return {Tone::between, {Msg::glance_at_best, {class_word(assessment.at_most)}}, meaning};
 }
 
 Part nodes_picture(const Assessment& assessment, const Argv& single_points, const View& view) {
@@ -96,7 +117,13 @@ Part nodes_picture(const Assessment& assessment, const Argv& single_points, cons
 
 Section glance_section(const Assessment& assessment, const View& view) {
   const Argv single = glance::single_nodes(assessment);
-  Section section{{}, {Paragraph{sentences(assessment.why), Weight::lead}}};
+  // The names of rules mean nothing without the table of rules.
+  const auto is_shown = [&view](const Text& reason) {
+    return !view.one_screen ||
+           !contains(std::array{Msg::why_untested, Msg::why_not_better, Msg::why_not_tested},
+                     reason.id);
+  };
+  Section section{{}, {Paragraph{sentences(where(assessment.why, is_shown)), Weight::lead}}};
   section.parts.push_back(nodes_picture(assessment, single, view));
   Table nodes = glance::nodes_table(assessment, single);
   if (view.brief()) nodes.title = Msg::loss_title;

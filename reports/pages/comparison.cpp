@@ -219,9 +219,10 @@ void add_threshold(const ScenarioComparison& comparison, std::vector<Part>& part
 
 Section scenario_section(const ScenarioComparison& comparison, const View& view) {
   Section section;
-  section.title = comparison.title.empty()
-                      ? Text(comparison.scenario)
-                      : Text(Msg::labelled, {comparison.scenario, comparison.title});
+  section.title =
+      comparison.title.empty()
+          ? Text(comparison.scenario)
+          : Text(Msg::labelled, {comparison.scenario, inner(scenario_title(comparison.title))});
   section.finding = {
       tone_of(comparison.outcome),
       named(kComparisonVerdicts, comparison.outcome).words,

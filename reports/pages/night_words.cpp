@@ -249,7 +249,9 @@ Text night_ended_text(const NightReport& night) {
 
 Text night_rehearsal_text(const NightReport& night) {
   for (const NightRun& one : night.runs)
-    if (one.run.rehearsal) return {Msg::ni_rehearsed, {one.run.rehearsal->summary}};
+    if (one.run.rehearsal)
+      return {Msg::ni_rehearsed,
+              {inner(one.rehearsed.empty() ? one.run.rehearsal->summary : one.rehearsed)}};
   for (const NightPassedOver& one : night.passed_over)
     if (one.scenario == kNightRehearsal && one.reason == NotRun::not_possible)
       return {Msg::ni_not_rehearsed, {one.detail}};

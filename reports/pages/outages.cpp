@@ -71,7 +71,7 @@ Text what_worked(const OutageResult& outage) {
   return {Msg::card_until_repair_only, {inner(worked)}};
 }
 
-// A length that the test ended is no measure of the cluster, so its lower bound stands for it.
+// A length that the test ended is no measure of the cluster, so it is only a remark.
 // But if only the whole length breaks the limit, that has to stand beside the limit.
 bool shows_bound(const RunReport& report, const OutageResult& outage) {
   return outage.outage().has_bound() &&
@@ -89,8 +89,9 @@ Text show_length(const OutageResult& outage, bool as_bound, Cards::Card& card) {
   if (outage.is_only_unreadable() && !outage.lower_ms) card.value = Msg::card_from_the_start;
   if (!outage.ended_by_test_ms) return {};
   if (!as_bound) return by_repair ? Msg::card_ended_by_repair : Msg::card_ended_by_undo;
-  card.value = {Msg::card_more_than, {DurationValue{*outage.ended_by_test_ms}}};
-  return by_repair ? Msg::card_until_repair : Msg::card_until_undo;
+  card.value = Msg::card_not_by_itself;
+  return sentences({Msg::card_more_than, {DurationValue{*outage.ended_by_test_ms}}},
+                   by_repair ? Msg::card_until_repair : Msg::card_until_undo);
 }
 
 // An outage that only the test ended can break a limit, but earns no tick.

@@ -199,7 +199,7 @@ void finish_screen(Document& page, const RunReport& report) {
 
 Document page_of(const RunReport& report, const View& view) {
   Document page;
-  page.title = report.title;
+  page.title = scenario_title(report.title);
   page.about = {{{},
                  {Msg::run_seed,
                   {report.cluster, UtcValue{report.started_utc}, std::to_string(report.seed)}}}};

@@ -103,7 +103,7 @@ Section run_explanation(const RunReport& report, const View& view) {
   if (!view.one_screen && report.rates && (report.rates->lowered() || !report.rates->known()))
     section.parts.emplace_back(Paragraph{{Msg::run_rates, {inner(rates_text(report))}}});
   add_advice(report, view, section);
-  if (!report.effect.empty() && !view.brief())
+  if (!scenario_words(report.title, report.effect, view).empty() && !view.brief())
     section.parts.emplace_back(Paragraph{{Msg::expected_by, {report.effect}}, Weight::small});
   return section;
 }

@@ -195,6 +195,8 @@ Cell outage_cell(const RunSummary& run) {
 }
 
 Text lost_count_text(const RunSummary& run) {
+  if (const auto cut = run.uploads_lost(); run.rehearsal && cut.lost > run.lost_or_unreadable())
+    return with_note(CountValue{cut.lost}, Msg::loss_on_copy);
   if (run.loss_seen == LossSeen::nowhere) return Msg::unknown;
   const std::uint64_t lost = run.lost_or_unreadable();
   Text notes = run.loss_seen == LossSeen::on_copy ? Text(Msg::loss_on_copy) : Text();
@@ -202,6 +204,11 @@ Text lost_count_text(const RunSummary& run) {
     notes = {Msg::loss_unreadable, {CountValue{run.unreadable}}};
   if (run.not_read > 0) notes = clauses(notes, {Msg::card_unread, {CountValue{run.not_read}}});
   return with_note(lost == 0 && run.not_read > 0 ? Text(Msg::unknown) : CountValue{lost}, notes);
+}
+
+Text scenario_words(const std::string& title, const std::string& words, const View& view) {
+  const bool is_shipped = scenario_title(title).id != Msg::name_only;
+  return is_shipped && view.language != Language::english ? "" : words;
 }
 
 Text time_text(const std::string& utc) {

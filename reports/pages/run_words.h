@@ -42,7 +42,9 @@ Text acceptance_text(const RunSummary& run);
 Cell verdict_cell(const RunSummary& run);     // an accepted outcome is not shown as an alarm
 Cell outage_cell(const RunSummary& run);      // the fault's own, and a longer one if there was one
 Text lost_count_text(const RunSummary& run);  // "3 (1 unreadable)"
-Text time_text(const std::string& utc);       // empty stays empty
+// A shipped scenario describes itself only in English, so other pages leave that out.
+Text scenario_words(const std::string& title, const std::string& words, const View& view);
+Text time_text(const std::string& utc);  // empty stays empty
 // To a run's page, or to its folder if it has none. The console cannot link, so it shows the folder.
 Link run_link(const std::filesystem::path& folder, bool has_page, Text label, const View& view);
 

@@ -16,39 +16,10 @@ namespace {
 constexpr std::size_t kLeadingRisks = 3;
 constexpr std::size_t kMostLeftOut = 40;
 
-// Without a rule that a run has missed, it is `check` that expects a person to be needed.
-Text why_not_ha(const Assessment& assessment) {
-  const RuleResult* const missed = find_by(assessment.rules, &RuleResult::state, Verdict::fail);
-  if (missed == nullptr || missed->rule == AssessRule::unattended) return Msg::status_needs_person;
-  if (missed->rule == AssessRule::target) return Msg::status_too_slow;
-  return {Msg::status_misses_rule, {inner(rule_entry(missed->rule).title)}};
-}
-
-Text class_sentence(const Assessment& assessment) {
-  const bool is_certain = assessment.cluster_class != ClusterClass::unknown;
-  if (assessment.is_in_docker && !is_certain) return Msg::limit_docker;
-  switch (assessment.at_most) {
-    case ClusterClass::unsafe:
-      return Msg::status_is_unsafe;
-    case ClusterClass::backup_like:
-      return Msg::status_is_backup_like;
-    case ClusterClass::data_ha:
-      return sentences(why_not_ha(assessment), is_certain ? Msg::status_keeps_uploads : Text());
-    case ClusterClass::ha:
-    case ClusterClass::unknown:
-      break;
-  }
-  return is_certain ? Msg::status_is_ha : Msg::status_no_class;
-}
-
 // A good class is not green while a risk stands.
 Finding finding_of(const ClusterStatus& status) {
-  Finding finding{Tone::unclear, Msg::status_word_unknown, Msg::status_no_class};
-  if (const auto& assessment = status.assessment) {
-    finding = class_finding(*assessment);
-    finding.meaning = class_sentence(*assessment);
-    if (finding.word == class_word(ClusterClass::unknown)) finding.word = Msg::status_word_unknown;
-  }
+  Finding finding{Tone::unclear, class_word(ClusterClass::unknown), Msg::status_no_class};
+  if (status.assessment) finding = class_finding(*status.assessment);
   if (finding.tone == Tone::good && !status.risks.empty()) finding.tone = Tone::between;
   return finding;
 }

@@ -28,7 +28,7 @@ Text spoken(const OutageValue& outage) {
 }
 
 Cell lasting_outage_cell(const RunRow& run) {
-  const Cell cell(Msg::status_not_by_itself, Tone::bad);
+  const Cell cell(Msg::card_not_by_itself, Tone::bad);
   if (!run.outage.upper_ms) return with_notes(cell, {Msg::status_not_back});
   const Msg back = run.recovered_by == RecoveredBy::repair ? Msg::status_back_after_repair
                                                            : Msg::status_back_after;

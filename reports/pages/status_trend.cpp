@@ -98,7 +98,7 @@ Text cut_loss_text(const PastRehearsal& found) {
                        : Text());
 }
 
-Table rehearsals_table(const TrendReport& trend) {
+Table rehearsals_table(const TrendReport& trend, const View& view) {
   Table table;
   table.columns = {{Msg::overview_col_started}, {Msg::col_outcome},     {Msg::trend_col_mounted},
                    {Msg::trend_col_service_up}, {Msg::trend_col_pause}, {Msg::trend_col_predicted},
@@ -109,7 +109,11 @@ Table rehearsals_table(const TrendReport& trend) {
   for (const RunSummary& run : trend.rehearsals) {
     const PastRehearsal& found = *run.rehearsal;
     Cell outcome = verdict_cell(run);
-    if (found.could_take_over != true) outcome.notes.emplace_back(found.summary);
+    // Only the English of the reason outlives the run's folder.
+    if (found.could_take_over != true && view.language == Language::english)
+      outcome.notes.emplace_back(found.summary);
+    if (!run.folder.empty() && !view.brief())
+      outcome.links = {link_to_run(run.folder, Msg::status_report, view)};
     table.rows.push_back(
         {UtcValue{run.started_utc}, std::move(outcome), time_if_known(found.mounted_ms),
          time_if_known(found.service_up_ms), time_if_known(found.pause_ms),
@@ -247,7 +251,7 @@ std::vector<Section> trend_sections(const TrendReport& trend, const View& view) 
   return {standing(trend),
           shifts(trend),
           charts(trend, view),
-          newest_rows(Msg::trend_rehearsals, rehearsals_table(trend), view),
+          newest_rows(Msg::trend_rehearsals, rehearsals_table(trend, view), view),
           newest_rows(Msg::trend_failovers, failovers_table(trend), view),
           newest_rows(Msg::trend_months, months_table(trend), view),
           nights_that_fell_short(trend)};

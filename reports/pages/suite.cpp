@@ -136,11 +136,12 @@ Cards repeat_cards(const SuiteReport& report) {
            noted_card(Msg::suite_card_worst, bound(&SampleSummary::max), known ? best : Text())}};
 }
 
-Section headline(const SuiteReport& report) {
+Section headline(const SuiteReport& report, const View& view) {
   const std::vector<Text> remarks = suite_remarks(report);
   return {{},
           {report.threshold ? threshold_cards(*report.threshold) : repeat_cards(report),
-           Paragraph{suite_headline(report), Weight::lead}, Paragraph{report.cause, Weight::small},
+           Paragraph{suite_headline(report), Weight::lead},
+           Paragraph{scenario_words(report.title, report.cause, view), Weight::small},
            Items{{}, {remarks.begin(), remarks.end()}}}};
 }
 
@@ -228,12 +229,12 @@ std::string curve_json(const SuiteReport& report, Language language) {
 
 Document page_of(const SuiteReport& report, const View& view) {
   Document page;
-  page.title = report.title;
+  page.title = scenario_title(report.title);
   page.about = {{{},
                  {Msg::run_seed,
                   {report.cluster, UtcValue{report.started_utc}, std::to_string(report.seed)}}}};
   page.finding = {suite_tone(report), suite_word(report), varied_text(report)};
-  page.sections.push_back(headline(report));
+  page.sections.push_back(headline(report, view));
   if (report.threshold)
     page.sections.push_back({Msg::suite_curve,
                              {Drawing{Drawing::Kind::curve, curve_json(report, view.language),

@@ -177,6 +177,10 @@ void add_ends(Conditions& table) {
   table.add({"card_ended_by_undo", "why_undo"}, is_ended_by_undo);
   table.add({"card_ended_by_repair", "why_only_repair", "card_until_repair_only"},
             is_ended_by_repair);
+  table.add({"card_not_by_itself"}, [](C c, O o) {
+    return is_ended_by_undo(c, o) ||
+           had_lasted(c.shown().lower_ms.value_or(-1), o, c.seen.repair_in(o));
+  });
   table.add({"card_until_undo"}, [](C c, O o) {
     return is_ended_by_undo(c, o) &&
            had_lasted(c.shown().lower_ms.value_or(-1), o, c.seen.undo_in(o));

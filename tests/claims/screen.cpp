@@ -47,6 +47,13 @@ class Review {
     return number <= seen_.outages.size() ? &seen_.outages.at(number - 1) : nullptr;
   }
 
+  static Text bound_in(const Text& text) {
+    if (text.id == Msg::card_more_than) return text;
+    for (const Text& part : text.parts())
+      if (part.has(Msg::card_more_than)) return bound_in(part);
+    return {};
+  }
+
   void check(const Cards& cards) {
     std::set<const SeenOutage*> shown;
     const SeenOutage* outage = nullptr;
@@ -54,14 +61,16 @@ class Review {
       const bool is_first = &card == &cards.cards.front();
       const bool continues =
           card.label.id == Msg::run_after_undo || card.label.id == Msg::run_after_repair;
-      const OutageValue length = Claim{seen_, scenario_, card.label, nullptr, &card.value}.shown();
+      const Text figure =
+          card.value.id == Msg::card_not_by_itself ? bound_in(card.qualifier) : card.value;
+      const OutageValue length = Claim{seen_, scenario_, card.label, nullptr, &figure}.shown();
       const bool has_length = length.observed && length.lower_ms;
       if (!continues) outage = subject_of(card.label, has_length ? sole_ : nullptr);
       if (is_first) check_lead(outage);
       if (is_about_outage(card.label)) shown.insert(outage);
       for (const Text* text :
            {&card.label, &card.value, &card.unit, &card.qualifier, &card.limit, &card.note})
-        check(*text, outage, &card.value);
+        check(*text, outage, &figure);
     }
     for (const SeenOutage& one : seen_.outages)
       if (!shown.contains(&one) && seen_.outages.size() <= kOutagesThatFit)

@@ -16,6 +16,7 @@
 
 #include "harness/analysis/assess/node_cost.h"
 #include "harness/analysis/assess/year.h"
+#include "harness/analysis/risks/risk.h"
 #include "harness/analysis/table/installed.h"
 #include "harness/analysis/table/row.h"
 #include "harness/execution/path/path.h"
@@ -221,6 +222,7 @@ struct Assessment {
   // No better class is possible with what was seen; unsafe ... ha.
   ClusterClass at_most = ClusterClass::ha;
   std::vector<Text> why;  // of the class, in a few sentences
+  Risks risks;            // that these runs and the survey show
   std::size_t counted = 0;
   std::size_t loss_known = 0;  // of these: every acknowledged write was read back
   bool is_in_docker = false;   // then it has no class

@@ -61,6 +61,7 @@ struct NightRun {
   std::string last_survived_utc = {};
   // Checks that fail, and did not in the scenario's last run that counts. None if it is accepted.
   std::vector<std::string> newly_failed = {};
+  Text rehearsed = {};  // `run.rehearsal->summary` in every language; not stored
 
   bool is_bad() const;  // it has not passed, and is worse than the owner accepted
   bool has_new_loss() const;

@@ -156,8 +156,8 @@ Risks risks_of_scenario(const Runs& runs) {
 
 Text test_name(const RunSummary& run) {
   const auto title = run.settings->values.find("scenario: title");
-  return title == run.settings->values.end() || title->second.empty() ? run.scenario
-                                                                      : title->second;
+  if (title == run.settings->values.end() || title->second.empty()) return run.scenario;
+  return scenario_title(title->second);
 }
 
 Risks risks_of_runs(const std::vector<RunSummary>& past) {

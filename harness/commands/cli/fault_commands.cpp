@@ -44,6 +44,7 @@ void add_assess(const Commands& commands) {
   command->add_option(
       "--output", options->folder,
       "folder for the report and the runs of faults (default with a cluster: assessment)");
+  command->add_flag("--verbose", options->output.verbose, "also print every fault and every rule");
   add_output_options(*command, options->output);
   add_run_options(*command, *options, "list the missing runs and what they would cost");
   add_scenarios_option(*command, options->scenarios);

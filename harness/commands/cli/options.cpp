@@ -39,7 +39,13 @@ void add_cluster_options(CLI::App& command, ClusterOption& option) {
 }
 
 void add_language_option(CLI::App& command, Language& language) {
-  add_parsed(command, "--lang", language, parse_language, "language: en or de")->default_str("en");
+  add_parsed(command, "--lang", language, parse_language,
+             "language: en or de (default: the cluster file's, or en)");
+}
+
+bool lacks_language(const CLI::App& command) {
+  const CLI::Option* const option = command.get_option_no_throw("--lang");
+  return option != nullptr && option->empty();
 }
 
 void add_json_option(CLI::App& command, bool& json) {

@@ -15,6 +15,8 @@ namespace ernstfall::cli {
 // False where a cluster would change what the command does: `assess RUNS` only reads, for example.
 bool takes_default_cluster(const CLI::App& command);
 
+bool lacks_language(const CLI::App& command);  // it takes --lang, and that was not given
+
 inline constexpr const char* kDone = "0 done";
 inline constexpr const char* kFindings =
     "0 notices at most, 1 errors or warnings, 2 something is unknown";
@@ -29,6 +31,21 @@ struct Help {
   const char* exit_codes = nullptr;  // not repeated below a parent, such as `lab`
   Dirt dirt = Dirt::impossible;
 };
+
+// That of the cluster file; for a command that reads runs, of the newest one's.
+template <typename Options>
+Language language_of(const Options& options) {
+  if constexpr (requires { options.paths; })
+    if (!options.paths.empty()) return language_of_runs(options.paths.back());
+  if constexpr (requires { options.cluster.lab; })
+    return language_of_cluster(options.cluster);
+  else if constexpr (requires { options.runs.c_str(); })
+    return language_of_runs(options.runs);
+  else if constexpr (requires { options.runs.back(); })
+    return language_of_runs(options.runs.back());
+  else
+    return Language::english;
+}
 
 // One group of subcommands in --help.
 struct Commands {
@@ -47,6 +64,8 @@ struct Commands {
     command->callback([=, &outcome = context] {
       if constexpr (requires { options->cluster.lab; })
         if (takes_default_cluster(*command)) default_to_environment(options->cluster);
+      if constexpr (requires { options->output.language; })
+        if (lacks_language(*command)) options->output.language = language_of(*options);
       auto result = run(*options);
       if (!result) return report_error(outcome, result.error());
       if constexpr (!std::is_same_v<decltype(result), Status>) outcome.exit_code = *result;

@@ -39,6 +39,17 @@ Result<Cluster> open_cluster(const ClusterOption& option) {
   return cluster;
 }
 
+Language language_of_cluster(const ClusterOption& option) {
+  return read_cluster(option).value_or(Cluster()).language;
+}
+
+Language language_of_runs(const std::filesystem::path& run_or_folder_of_runs) {
+  for (const char* const file : {"cluster.yaml", "latest/cluster.yaml"})
+    if (const Result<Cluster> cluster = load_cluster(run_or_folder_of_runs / file))
+      return cluster->language;
+  return Language::english;
+}
+
 Result<Nanos> parse_dead_man(const std::string& text) {
   const auto value = parse_duration(text);
   if (!value) return fail(Errc::usage, "--dead-man {}: {}", text, value.error().what);

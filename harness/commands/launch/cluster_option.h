@@ -29,6 +29,10 @@ Result<Cluster> read_cluster(const ClusterOption& option);
 Result<Cluster> open_cluster(const ClusterOption& option);
 Status enter_namespace_of(const Cluster& cluster);
 
+// Both are English if the file cannot be read; the command that needs it says why.
+Language language_of_cluster(const ClusterOption& option);
+Language language_of_runs(const std::filesystem::path& run_or_folder_of_runs);
+
 // What the user agrees to on a cluster that is not disposable.
 struct Consent {
   bool yes = false;  // --yes: allows running anything at all

@@ -240,6 +240,8 @@ class NightInProgress {
       } else {
         NightRun& run =
             night_.runs.emplace_back(night_run(summary_in_any_case(*made), table_.runs));
+        if (const CheckResult* rehearsal = check_of(made->loaded.report, kRehearsal))
+          run.rehearsed = rehearsal->message;
         run.can_be_accepted = !is_accepted(run.run.accepted) &&
                               to_accept(made->loaded.report, now_utc().substr(0, 10)).has_value();
       }

@@ -1,6 +1,6 @@
 // assess_evidence: what single runs show about single rules.
 MESSAGE(evidence_check_held, "{0}: {1} held", "{0}: {1} eingehalten")
-MESSAGE(evidence_check_broken, "{0}: {1} violated: {2}", "{0}: {1} verletzt: {2}")
+MESSAGE(evidence_check_broken, "{0}: {1} violated: {2}", "{0}: {1} nicht bestanden: {2}")
 MESSAGE(evidence_check_missing, "{0}: {1} could not be judged", "{0}: {1} nicht beurteilbar")
 MESSAGE(evidence_check_unknown, "{0}: {1} could not be judged: {2}", "{0}: {1} nicht beurteilbar: {2}")
 MESSAGE(evidence_no_replicas, "the volume has no replicas that could differ", "das Volume hat keine Repliken, die sich unterscheiden könnten")
@@ -47,14 +47,14 @@ MESSAGE(evidence_quorum_unjudged, "{0} was cut off from its quorum, but it is un
 MESSAGE(evidence_quorum_uncounted, "{0} was cut off from its quorum, but in a run that does not count", "{0} wurde von seinem Quorum getrennt, aber in einem Lauf, der nicht zählt")
 MESSAGE(evidence_quorum_unproven, "no run cut a data node off from its quorum", "kein Lauf hat einen Datenknoten von seinem Quorum getrennt")
 
-MESSAGE(why_unsafe, "Rule {0} is violated.", "Regel {0} ist verletzt.")
+MESSAGE(why_unsafe, "Rule {0} is violated.", "Regel {0} ist nicht erfüllt.")
 MESSAGE(why_class, "All rules for this class are met.", "Alle Regeln für diese Einstufung sind erfüllt.")
 MESSAGE(why_not_better, "Unmet rules prevent a better class: {0}.", "Nicht erfüllte Regeln verhindern eine bessere Einstufung: {0}.")
 MESSAGE(why_untested, "There is not enough evidence for: {0}.", "Es fehlen Belege für: {0}.")
 MESSAGE(why_ceiling, "The class is at most {0}, but the evidence for it is incomplete.", "Die Einstufung ist höchstens {0}; die Belege dafür sind aber unvollständig.")
 MESSAGE(why_unsafe_not_excluded, "Acknowledged blocks and their order were not tested, so `unsafe` cannot be ruled out.", "Bestätigte Blöcke und ihre Reihenfolge wurden nicht geprüft; `unsafe` ist daher nicht ausgeschlossen.")
 
-MESSAGE(sp_undo, "{0} ({1}): users are cut off until it is back; {2} when it was down for {3}", "{0} ({1}): Benutzer sind abgeschnitten, bis die Komponente wieder verfügbar ist; {2} bei einer Störung von {3}")
-MESSAGE(sp_operator, "{0} ({1}): users are cut off until an operator steps in; {2} when unattended", "{0} ({1}): Benutzer sind abgeschnitten, bis jemand eingreift; {2} ohne Eingriff")
+MESSAGE(sp_undo, "{0} ({1}): users are cut off until it is back; {2} when it was down for {3}", "{0} ({1}): der Dienst fällt aus, bis die Komponente wieder verfügbar ist; {2} bei einer Störung von {3}")
+MESSAGE(sp_operator, "{0} ({1}): users are cut off until an operator steps in; {2} when unattended", "{0} ({1}): der Dienst fällt aus, bis jemand eingreift; {2} ohne Eingriff")
 MESSAGE(evidence_by_repair, "{0}: recovered only after a repair; outage {1}", "{0}: erst nach einer Reparatur wiederhergestellt; Ausfall {1}")
 MESSAGE(evidence_ended_by_test, "{0}: outage {1}; the test ended it before the limit of {2}", "{0}: Ausfall {1}; der Test hat ihn vor der Grenze von {2} beendet")

@@ -1,7 +1,6 @@
 // assess_glance: the first screen of an assessment, and what is predicted where no fault was made.
 MESSAGE(glance_at_best, "AT BEST {0}", "BESTENFALLS {0}")
 MESSAGE(glance_not_ha, "NOT HA", "KEIN HA")
-MESSAGE(glance_not_ha_meaning, "it is at best data-ha, and there is not enough evidence for that class", "bestenfalls data-ha, und für diese Einstufung reichen die Belege nicht")
 MESSAGE(glance_checked, "checked at {0}", "geprüft am {0}")
 MESSAGE(glance_no_faults, "no fault was measured", "keine Störung gemessen")
 
@@ -10,13 +9,13 @@ MESSAGE(why_lost_on_copy, "A power cut on a copy lost acknowledged uploads, whic
 MESSAGE(why_no_start_on_copy, "After a power cut on a copy the service did not start again, which rules out `data-ha`.", "Nach einem Stromausfall auf einer Kopie startete der Dienst nicht mehr, was `data-ha` ausschließt.")
 MESSAGE(evidence_few_cuts, "only {0} power {0|cut was|cuts were} tried, and {1} are needed to rule out a loss; `ernstfall rehearse --power-cut` tries them on copies", "nur {0} {0|Stromausfall wurde|Stromausfälle wurden} versucht, und {1} sind nötig, um einen Verlust auszuschließen; `ernstfall rehearse --power-cut` versucht sie auf Kopien")
 MESSAGE(cost_person_repairs, "possibly until a person repairs the service", "womöglich bis ein Mensch den Dienst repariert")
-MESSAGE(why_stays_down, "Without {0}, users are cut off until it is back, which rules out `data-ha`.", "Fällt {0} aus, sind die Benutzer bis zu seiner Rückkehr abgeschnitten; das schließt `data-ha` aus.")
-MESSAGE(why_needs_person, "Without {0}, users are cut off until a person acts, which rules out `ha`.", "Fällt {0} aus, sind die Benutzer abgeschnitten, bis jemand eingreift; das schließt `ha` aus.")
+MESSAGE(why_stays_down, "Without {0}, users are cut off until it is back, which rules out `data-ha`.", "Fällt {0} aus, ist der Dienst bis zu dessen Rückkehr nicht erreichbar; das schließt `data-ha` aus.")
+MESSAGE(why_needs_person, "Without {0}, users are cut off until a person acts, which rules out `ha`.", "Fällt {0} aus, ist der Dienst nicht erreichbar, bis jemand eingreift; das schließt `ha` aus.")
 MESSAGE(why_only_predicted, "Only real faults can confirm a class.", "Bestätigen können eine Einstufung nur echte Störungen.")
 
 MESSAGE(basis_measured, "measured", "gemessen")
 MESSAGE(basis_predicted, "predicted", "vorhergesagt")
-MESSAGE(glance_cut_off, "users are cut off", "Benutzer sind abgeschnitten")
+MESSAGE(glance_cut_off, "users are cut off", "Ausfall")
 MESSAGE(glance_data, "data lost", "verlorene Daten")
 MESSAGE(glance_node, "if this node is lost", "fällt dieser Knoten aus")
 MESSAGE(glance_single_point, "single point of failure", "einzelne Schwachstelle")
@@ -43,9 +42,9 @@ MESSAGE(cost_check_expects, "but `check` now predicts: {0}", "aber `check` sagt 
 MESSAGE(cost_lost, "{0} of {1} acknowledged uploads", "{0} von {1} bestätigten Uploads")
 MESSAGE(cost_no_data, "nothing on the replicated volume", "nichts auf dem replizierten Volume")
 
-MESSAGE(evidence_predicted, "{0}: predicted to cut users off {1}", "{0}: laut Vorhersage sind Benutzer abgeschnitten, {1}")
+MESSAGE(evidence_predicted, "{0}: predicted to cut users off {1}", "{0}: laut Vorhersage fällt der Dienst aus, {1}")
 MESSAGE(evidence_sbd_untested, "{0}: SBD runs there, but no run has shown that it resets the node", "{0}: dort läuft SBD, aber kein Lauf hat gezeigt, dass es den Knoten zurücksetzt")
-MESSAGE(sp_predicted, "{0} ({1}): users are predicted to be cut off {2}", "{0} ({1}): laut Vorhersage sind Benutzer abgeschnitten, {2}")
+MESSAGE(sp_predicted, "{0} ({1}): users are predicted to be cut off {2}", "{0} ({1}): laut Vorhersage fällt der Dienst aus, {2}")
 MESSAGE(opt_mend_standby, "fix what the rehearsal found on the standby", "beheben, was die Probe auf dem Standby gefunden hat")
 MESSAGE(opt_mend_finding, "fix what `check` found: {0}", "beheben, was `check` gefunden hat: {0}")
 
@@ -61,4 +60,4 @@ MESSAGE(glance_sources, "What the predictions rest on", "Worauf die Vorhersagen 
 MESSAGE(glance_findings, "`check` read the nodes. Rules with an error: {0}; with a warning: {1}; that could not be judged: {2}.", "`check` hat die Knoten gelesen. Regeln mit Fehler: {0}; mit Warnung: {1}; nicht beurteilbar: {2}.")
 MESSAGE(glance_rehearsal, "rehearsal on a copy of the standby's disk", "Probe auf einer Kopie des Standby-Datenträgers")
 MESSAGE(glance_untested, "What only real faults can show", "Was nur echte Störungen zeigen")
-MESSAGE(glance_how_to_measure, "`ernstfall assess --scenario all` measures these on the cluster, and cuts users off. With `--dry-run` it only says what that would cost.", "`ernstfall assess --scenario all` misst das auf dem Cluster und schneidet dabei Benutzer ab. Mit `--dry-run` nennt es nur die Kosten.")
+MESSAGE(glance_how_to_measure, "`ernstfall assess --scenario all` measures these on the cluster, and cuts users off. With `--dry-run` it only says what that would cost.", "`ernstfall assess --scenario all` misst das auf dem Cluster und verursacht dabei Ausfälle. Mit `--dry-run` nennt es nur die Kosten.")

@@ -32,7 +32,7 @@ MESSAGE(cmp_some_without, "not measured in {0} of {1} runs of the candidate", "i
 MESSAGE(cmp_not_read, "not every acknowledged write was read back", "nicht jeder bestätigte Schreibvorgang wurde zurückgelesen")
 MESSAGE(cmp_not_enough, "not enough data", "zu wenige Daten")
 MESSAGE(cmp_none_lost, "none lost; {0} {0|run rules|runs rule} out a loss in more than {1} % of runs", "keiner verloren; {0} {0|Lauf schließt|Läufe schließen} Verluste in mehr als {1} % der Läufe aus")
-MESSAGE(cmp_broken_in, "broken in {0} of {1} runs (base: {2} of {3})", "verletzt in {0} von {1} Läufen (Basis: {2} von {3})")
+MESSAGE(cmp_broken_in, "broken in {0} of {1} runs (base: {2} of {3})", "nicht bestanden in {0} von {1} Läufen (Basis: {2} von {3})")
 MESSAGE(cmp_not_in_base, "not in the base: events came in a different order", "nicht in der Basis: andere Reihenfolge der Ereignisse")
 MESSAGE(cmp_not_in_candidate, "not in the candidate: events came in a different order", "nicht im Kandidaten: andere Reihenfolge der Ereignisse")
 MESSAGE(cmp_may_hide, "a run of the candidate does not count, and may hide a regression: {0}", "ein Lauf des Kandidaten zählt nicht und kann eine Verschlechterung verbergen: {0}")

@@ -60,7 +60,7 @@ MESSAGE(lint_io_error, "disk errors reach the service", "Plattenfehler erreichen
 MESSAGE(lint_io_error_why, "With detach, DRBD would continue on the peer's copy and users would not notice.",
         "Mit detach arbeitet DRBD mit der Kopie des anderen Knotens weiter, und niemand merkt etwas.")
 MESSAGE(lint_remote_read, "a peer that disallows remote reads does not count toward quorum", "ein Peer, von dem nicht gelesen werden darf, zählt nicht zum Quorum")
-MESSAGE(lint_remote_read_why, "With fewer voters, a node that is cut off may keep the quorum and go on writing, so the copies can diverge.", "Mit weniger Stimmen kann ein abgeschnittener Knoten das Quorum behalten und weiter schreiben; die Kopien können also auseinanderlaufen.")
+MESSAGE(lint_remote_read_why, "With fewer voters, a node that is cut off may keep the quorum and go on writing, so the copies can diverge.", "Mit weniger Stimmen kann ein vom Netz getrennter Knoten das Quorum behalten und weiter schreiben; die Kopien können also auseinanderlaufen.")
 MESSAGE(lint_quorum_of_two, "the quorum has only two members", "das Quorum hat nur zwei Mitglieder")
 MESSAGE(lint_quorum_of_two_why, "If either is lost, the other stops too; a third, diskless node prevents that.",
         "Welcher auch ausfällt, der andere hält ebenfalls an; ein dritter Knoten ohne Platte genügt, um das zu verhindern.")

@@ -73,7 +73,7 @@ MESSAGE(lint_passphrase_why, "After a restart, the node or its data stays away u
 MESSAGE(lint_not_enabled, "a unit that the cluster needs is not enabled", "eine Unit, die der Cluster braucht, ist nicht aktiviert")
 MESSAGE(lint_not_enabled_why, "It was started by hand, and will be missing after the next restart.", "Sie wurde von Hand gestartet und fehlt nach dem nächsten Neustart.")
 MESSAGE(lint_manual_start, "the service does not start at boot", "der Dienst startet nicht beim Hochfahren")
-MESSAGE(lint_manual_start_why, "That is usual with a manual failover, but after a restart users wait for a person.", "Das ist bei manuellem Failover üblich, aber nach einem Neustart warten die Nutzer auf einen Menschen.")
+MESSAGE(lint_manual_start_why, "That is usual with a manual failover, but after a restart users wait for a person.", "Das ist bei manuellem Failover üblich, aber nach einem Neustart warten die Benutzer auf einen Menschen.")
 MESSAGE(lint_unlisted, "a node is missing from the cluster file", "ein Knoten fehlt in der Cluster-Datei")
 MESSAGE(lint_unlisted_why, "Ernstfall neither checks nor watches it, so its guards and its advice do not know what runs there. Add it to `nodes`, and a peer of DRBD to `drbd.nodes` too.",
         "Ernstfall prüft und beobachtet ihn nicht; Schutzregeln und Ratschläge wissen also nicht, was dort läuft. Tragen Sie ihn unter `nodes` ein, einen DRBD-Partner auch unter `drbd.nodes`.")

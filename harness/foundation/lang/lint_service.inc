@@ -1,6 +1,6 @@
 // lint_service: what `ernstfall check` looks for at the service.
 MESSAGE(lint_service, "the service does not answer", "der Dienst antwortet nicht")
-MESSAGE(lint_service_why, "Users are cut off now, or this machine is.", "Die Benutzer sind jetzt abgeschnitten, oder dieser Rechner ist es.")
+MESSAGE(lint_service_why, "Users are cut off now, or this machine is.", "Der Dienst ist jetzt ausgefallen, oder dieser Rechner erreicht ihn nicht.")
 MESSAGE(lint_login, "the test user cannot access their files", "der Testbenutzer kommt nicht an seine Dateien")
 MESSAGE(lint_login_why, "Either no user can, or the cluster file has the wrong user, password or folder; a run would prove nothing. OpenCloud takes an app token instead of the password, and tokens expire.",
         "Niemand kommt an seine Dateien, oder Benutzer, Passwort oder Ordner in der Clusterdatei sind falsch; ein Testlauf könnte nichts beweisen. OpenCloud nimmt statt des Passworts ein App-Token, und das läuft ab.")

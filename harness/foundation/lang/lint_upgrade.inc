@@ -52,7 +52,7 @@ MESSAGE(lint_upgrade_overlap_why, "A RollingUpdate starts the new pod before the
 MESSAGE(lint_upgrade_image, "the node that serves does not have the new image",
         "der Knoten, der den Dienst ausführt, hat das neue Image nicht")
 MESSAGE(lint_upgrade_image_why, "The old pod ends first, so users wait for ever if this node cannot get the image that was tried. Put it there first.",
-        "Der alte Pod endet zuerst, also warten die Nutzer für immer, wenn dieser Knoten das geprüfte Image nicht bekommt. Zuerst dorthin bringen.")
+        "Der alte Pod endet zuerst, also warten die Benutzer für immer, wenn dieser Knoten das geprüfte Image nicht bekommt. Zuerst dorthin bringen.")
 MESSAGE(lint_upgrade_reverted, "a change by hand would be undone",
         "eine Änderung von Hand würde zurückgenommen")
 MESSAGE(lint_upgrade_reverted_why, "This controller would start the old version again, on data that the new one has migrated. Change the version where the controller reads it.",
@@ -60,4 +60,4 @@ MESSAGE(lint_upgrade_reverted_why, "This controller would start the old version 
 MESSAGE(lint_upgrade_pod, "the new pod would not take the place of the old one",
         "der neue Pod träte nicht an die Stelle des alten")
 MESSAGE(lint_upgrade_pod_why, "The trial runs outside Kubernetes, and does not meet this obstacle. In the real upgrade users would be left without a pod, or two pods would share the volume.",
-        "Der Probelauf läuft außerhalb von Kubernetes und trifft nicht auf dieses Hindernis. Beim echten Upgrade blieben die Nutzer ohne Pod, oder zwei Pods teilten sich das Volume.")
+        "Der Probelauf läuft außerhalb von Kubernetes und trifft nicht auf dieses Hindernis. Beim echten Upgrade blieben die Benutzer ohne Pod, oder zwei Pods teilten sich das Volume.")

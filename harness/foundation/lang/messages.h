@@ -1,7 +1,8 @@
 // messages: every sentence of the reports that can be had in more than one language, by its id.
 //
 // The sentences are in the *.inc files here, one MESSAGE(id, English, German) each. Places for
-// values are {0}, {1} ...: an order that each language may change. A report holds a Text (id and
+// values are named, as {node}, in the order in which the English first has them, or numbered.
+// A report holds a Text (id and
 // values), a renderer says it in a language. To add a sentence: one MESSAGE; a test compares the
 // places of both languages. {0|run|runs} picks the singular if value 0 is 1, and the plural otherwise.
 #pragma once
@@ -37,5 +38,7 @@ std::string outage_in(Language language, const OutageValue& outage);
 // The message that a stored English sentence stands for; anything else is quoted as it is. Only for old
 // runs, and to translate what is merely shown.
 Text recorded(const std::string& english);
+// The title of a shipped scenario in every language; an owner's own title stays as it is.
+Text scenario_title(const std::string& english);
 
 }  // namespace ernstfall

@@ -35,6 +35,7 @@
 #include "harness/foundation/lang/trend.inc"
 #include "harness/foundation/lang/risks.inc"
 #include "harness/foundation/lang/status.inc"
+#include "harness/foundation/lang/titles.inc"
 #include "harness/foundation/lang/twin.inc"
 #include "harness/foundation/lang/rehearsal.inc"
 #include "harness/foundation/lang/upgrade_trial.inc"

@@ -1,4 +1,5 @@
-// recorded: recognizes the English sentences that runs stored before they stored ids (stored.h).
+// recorded: recognizes the English sentences that runs stored before they stored ids (stored.h),
+// and the titles of shipped scenarios.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -111,6 +112,17 @@ TextValue said_again(const std::string& value) {
 }
 
 }  // namespace
+
+Text scenario_title(const std::string& english) {
+  const auto is_node = [](const std::string& name) { return name.find(' ') == std::string::npos; };
+  for (const MessageEntry& entry : all_messages()) {
+    if (!entry.name.starts_with("title_")) continue;
+    const auto nodes = match(entry.english, english);
+    if (nodes && std::ranges::all_of(*nodes, is_node))
+      return {entry.id, {nodes->begin(), nodes->end()}};
+  }
+  return english;
+}
 
 Text recorded(const std::string& english) {
   for (const auto& [id, sentence] : kOldSentences) {

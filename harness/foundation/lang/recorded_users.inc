@@ -6,7 +6,7 @@ MESSAGE(users_no_login_anywhere, "the service answers, but this machine reaches 
 MESSAGE(users_expired, "the service's certificate has expired", "das Zertifikat des Dienstes ist abgelaufen")
 MESSAGE(users_service_fails, "requests to the service fail ({0})", "Anfragen an den Dienst schlagen fehl ({0})")
 MESSAGE(users_also_from, "{0}, also from {1}", "{0}, auch von {1} aus")
-MESSAGE(users_no_writes, "no node can store what users upload", "kein Knoten kann speichern, was die Nutzer hochladen")
+MESSAGE(users_no_writes, "no node can store what users upload", "kein Knoten kann speichern, was die Benutzer hochladen")
 MESSAGE(users_nobody_answers, "this machine reaches neither a node nor the service, so its own link may be down", "dieser Rechner erreicht weder einen Knoten noch den Dienst; vielleicht ist seine eigene Leitung gestört")
 MESSAGE(users_link_was_down, "this machine reached no node for a while, so its own link was probably down", "dieser Rechner erreichte eine Weile keinen Knoten; wahrscheinlich war seine eigene Leitung gestört")
 MESSAGE(users_login_refused, "the service refuses the test user's password or token (HTTP {0})", "der Dienst lehnt das Passwort oder Token des Testbenutzers ab (HTTP {0})")

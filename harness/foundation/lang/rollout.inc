@@ -22,9 +22,9 @@ MESSAGE(roll_only_so, "The plain commands could cause an outage. Those of the ro
 MESSAGE(roll_heading, "Rollout",
         "Rollout")
 MESSAGE(roll_downtime, "With these commands users are cut off for about {0}, and for at most {1}.",
-        "Mit diesen Befehlen sind die Nutzer etwa {0} abgeschnitten, höchstens {1}.")
+        "Mit diesen Befehlen dauert der Ausfall etwa {0}, höchstens {1}.")
 MESSAGE(roll_downtime_plus, "With these commands users are cut off for about {0}, and for at most {1}, plus the time that you take between the steps.",
-        "Mit diesen Befehlen sind die Nutzer etwa {0} abgeschnitten, höchstens {1}, dazu die eigene Zeit zwischen den Schritten.")
+        "Mit diesen Befehlen dauert der Ausfall etwa {0}, höchstens {1}, dazu die eigene Zeit zwischen den Schritten.")
 MESSAGE(roll_other_workloads, "That does not include the restart of the manifest's other workloads.",
         "Der Neustart der anderen Workloads des Manifests ist darin nicht enthalten.")
 MESSAGE(roll_title, "Bring in the new version.",
@@ -74,21 +74,21 @@ MESSAGE(roll_back_host, "Undo your change on every node, and restart the service
 MESSAGE(roll_reboots, "For packages and kernels, take the nodes in this order, and drain none. On each, install the packages and ask again before you reboot. Ask once more when it is back.",
         "Für Pakete und Kernel die Knoten in dieser Reihenfolge nehmen und keinen leeren (drain). Auf jedem die Pakete installieren und vor dem Neustart erneut fragen. Noch einmal fragen, wenn er zurück ist.")
 MESSAGE(roll_unrecognised, "Any reboot may cut users off, because it is not known where these run: {0}.",
-        "Jeder Neustart kann die Nutzer abschneiden, denn es ist nicht bekannt, wo diese laufen: {0}.")
+        "Jeder Neustart kann einen Ausfall verursachen, denn es ist nicht bekannt, wo diese laufen: {0}.")
 MESSAGE(roll_reboot, "Reboot {0}.",
         "{0} neu starten.")
 MESSAGE(roll_when_back, "When {0} is back:",
         "Wenn {0} zurück ist:")
 MESSAGE(roll_cost_primary, "Users are cut off until it is back and the service has started; how long that takes is unknown.",
-        "Die Nutzer sind abgeschnitten, bis er zurück und der Dienst gestartet ist; wie lange das dauert, ist unbekannt.")
+        "Der Dienst fällt aus, bis er zurück und der Dienst gestartet ist; wie lange das dauert, ist unbekannt.")
 MESSAGE(roll_cost_moves, "Users are cut off until {0} has started the service on another node; how long that takes is unknown.",
-        "Die Nutzer sind abgeschnitten, bis {0} den Dienst auf einem anderen Knoten gestartet hat; wie lange das dauert, ist unbekannt.")
+        "Der Dienst fällt aus, bis {0} den Dienst auf einem anderen Knoten gestartet hat; wie lange das dauert, ist unbekannt.")
 MESSAGE(roll_cost_outage, "Users are cut off until it is back; how long that takes is unknown. Only this node has {0}.",
-        "Die Nutzer sind abgeschnitten, bis er zurück ist; wie lange das dauert, ist unbekannt. Nur dieser Knoten hat {0}.")
+        "Der Dienst fällt aus, bis er zurück ist; wie lange das dauert, ist unbekannt. Nur dieser Knoten hat {0}.")
 MESSAGE(roll_cost_some, "Some requests fail meanwhile, because it shares with other nodes {0}.",
         "Währenddessen scheitern einige Anfragen, denn er teilt sich mit anderen Knoten {0}.")
 MESSAGE(roll_cost_none, "Users stay served.",
-        "Die Nutzer werden weiter bedient.")
+        "Die Benutzer werden weiter bedient.")
 MESSAGE(roll_cost_standby, "Writes may pause until DRBD has noticed that it is gone, and its copy is out of date until it has caught up.",
         "Schreibzugriffe können stocken, bis DRBD sein Fehlen bemerkt hat, und seine Kopie ist veraltet, bis sie aufgeholt hat.")
 MESSAGE(roll_cost_member, "Writes may pause until DRBD has noticed that it is gone.",
@@ -98,7 +98,7 @@ MESSAGE(roll_start_by_runbook, "The service does not start by itself. If another
 MESSAGE(roll_start_yourself, "The service does not start by itself, and the runbook has no steps for that. `ernstfall check` then says what to type.",
         "Der Dienst startet nicht von selbst, und das Runbook hat dafür keine Schritte. `ernstfall check` sagt dann, was einzugeben ist.")
 MESSAGE(roll_back_packages, "Leave the other nodes as they are. Choose the former kernel in the boot menu, or install the former packages. If users are cut off, `ernstfall check` says what to type.",
-        "Die anderen Knoten lassen, wie sie sind. Im Bootmenü den früheren Kernel wählen oder die früheren Pakete installieren. Sind die Nutzer abgeschnitten, sagt `ernstfall check`, was einzugeben ist.")
+        "Die anderen Knoten lassen, wie sie sind. Im Bootmenü den früheren Kernel wählen oder die früheren Pakete installieren. Ist der Dienst ausgefallen, sagt `ernstfall check`, was einzugeben ist.")
 MESSAGE(roll_kubernetes, "Take the nodes in this order, drain none, and ask again after each. K3s' installer would forget the options that it was first given, so these commands only replace the program.",
         "Die Knoten in dieser Reihenfolge nehmen, keinen leeren (drain) und nach jedem erneut fragen. Der Installer von K3s vergäße die Optionen der ersten Installation, daher ersetzen diese Befehle nur das Programm.")
 MESSAGE(roll_upgrade_node, "Upgrade {0}.",

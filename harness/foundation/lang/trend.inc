@@ -1,6 +1,6 @@
 // trend: what a cluster's runs and nights say together.
 MESSAGE(trend_word_slower, "SLOWER", "LANGSAMER")
-MESSAGE(trend_slower, "No scenario violates an expectation, but outages or response times have grown: {0}.", "Kein Szenario verletzt eine Erwartung, aber Ausfälle oder Antwortzeiten sind länger geworden: {0}.")
+MESSAGE(trend_slower, "No scenario violates an expectation, but outages or response times have grown: {0}.", "Jedes Szenario besteht, aber Ausfälle oder Antwortzeiten sind länger geworden: {0}.")
 
 MESSAGE(trend_scenarios_caption, "Each scenario's last run that counts", "Der letzte gewertete Lauf jedes Szenarios")
 MESSAGE(trend_col_now, "last result", "letztes Ergebnis")

@@ -27,6 +27,6 @@ MESSAGE(cap_not_finished, "The measurement is not finished.", "Die Messung ist n
 MESSAGE(cap_ran_out, "What ran out: {0}.", "Erschöpft: {0}.")
 MESSAGE(cap_nothing_ran_out, "No node's counter was near its end. The limit may be the service's own, this machine or its link, or a link whose `drbd.line_rate` is missing or too high.", "Kein Zähler eines Knotens war nahe an seinem Ende. Die Grenze kann im Dienst selbst liegen, an diesem Rechner oder seiner Leitung, oder an einer Leitung, deren `drbd.line_rate` fehlt oder zu hoch ist.")
 MESSAGE(cap_no_counters, "The nodes' counters were not read.", "Die Zähler der Knoten wurden nicht gelesen.")
-MESSAGE(cap_not_served, "users were not served, so the load was not raised", "die Nutzer wurden nicht bedient, daher wurde die Last nicht erhöht")
+MESSAGE(cap_not_served, "users were not served, so the load was not raised", "die Benutzer wurden nicht bedient, daher wurde die Last nicht erhöht")
 MESSAGE(cap_caption, "An upload counts once it is on the disks. Downloads are of one file, which the server has in memory.", "Ein Upload zählt, sobald er auf den Platten liegt. Heruntergeladen wird eine Datei, die der Server im Arbeitsspeicher hat.")
 MESSAGE(cap_own_overload, "its outage includes the overload that it made itself", "sein Ausfall enthält die Überlast, die er selbst erzeugt hat")

@@ -1,2 +1,2 @@
-ernstfall_module(cluster ernstfall_core ernstfall_process ernstfall_remote ernstfall_config)
+ernstfall_module(cluster ernstfall_core ernstfall_process ernstfall_remote ernstfall_config ernstfall_lang)
 ernstfall_embed(cluster no_active_job.sh)

@@ -12,6 +12,7 @@
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/language.h"
 #include "harness/foundation/remote/remote.h"
 #include "harness/input/cluster/household.h"
 #include "harness/input/cluster/runbook.h"
@@ -277,7 +278,8 @@ struct Cluster {
   std::string name;
   std::filesystem::path source;  // the file it came from
   bool disposable = false;       // may be destroyed; a lab is, a real cluster is not
-  double time_scale = 1.0;       // deadlines (never expectations) are multiplied by this
+  Language language = Language::english;
+  double time_scale = 1.0;  // deadlines (never expectations) are multiplied by this
   ClusterGuards guards;
   bool destruction_confirmed = false;  // by the user who started this run; never in a file
   bool is_unattended = false;          // nobody watches this run; never in a file

@@ -222,6 +222,9 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
             required("name of the cluster; also names the lock that keeps two runs apart"));
   keys.boolean("disposable", cluster.disposable,
                "may be destroyed; otherwise `run` asks for `--yes`");
+  // Runs of earlier releases have no such key, and must not differ from new ones by its default.
+  if (!keys.writing() || cluster.language != Language::english)
+    keys.choice("language", cluster.language, {"en", "de"}, "of pages and messages");
   keys.number("time_scale", cluster.time_scale, 1, 1000,
               "multiplies deadlines and an upgrade trial's waits, but not expectations");
   keys.mapping("nights", cluster.nights, nights_keys, {"what `ernstfall night` runs", "see below"});

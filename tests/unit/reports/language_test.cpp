@@ -46,6 +46,21 @@ TEST(Messages, NamedPlacesFollowTheOrderOfTheEnglishSentence) {
               testing::HasSubstr("1 of 3 power cuts"));
 }
 
+TEST(Messages, EveryShippedScenarioHasAGermanTitle) {
+  const std::regex title_line(R"(\ntitle: "?([^"\n]+))");
+  std::size_t titles = 0;
+  for (const auto& file : std::filesystem::directory_iterator("scenarios")) {
+    const std::string text = "\n" + read_file(file.path()).value_or("");
+    std::smatch found;
+    if (!std::regex_search(text, found, title_line)) continue;
+    ++titles;
+    EXPECT_EQ(scenario_title(found[1]), found.str(1));
+    EXPECT_NE(say(Language::german, scenario_title(found[1])), found.str(1));
+  }
+  EXPECT_GT(titles, 60U);
+  EXPECT_EQ(say(Language::german, scenario_title("my own box hangs")), "my own box hangs");
+}
+
 TEST(Messages, BothLanguagesHaveEverySentenceWithTheSamePlaces) {
   std::set<std::string_view> names;
   for (const MessageEntry& entry : all_messages()) {
@@ -165,7 +180,7 @@ TEST(Recorded, KnownSentencesAreSaidInGermanAndAllElseIsQuoted) {
   EXPECT_EQ(
       german("stopped by a guard: service_down_for: no service probe was answered for 20.5 s"),
       "von einer Abbruchbedingung angehalten: service_down_for: 20,5\u00a0s lang wurde "
-      "keine Dienst-Probe beantwortet");
+      "keine Dienst-Sonde beantwortet");
   EXPECT_EQ(german("no answer in 2 s"), "keine Antwort in 2\u00a0s");
   EXPECT_EQ(german("reset 10.0.0.1 from inside"), "10.0.0.1 von innen zurücksetzen");
   EXPECT_EQ(german("no answer in "), "no answer in ");

@@ -323,7 +323,7 @@ void expect_german(const SuiteReport& report) {
   for (const std::string& text : all(Language::marked))
     EXPECT_THAT(mocks::unmarked_words(text), IsEmpty());
   EXPECT_THAT(all(Language::german)[2],
-              AllOf(HasSubstr("<html lang=\"de\">"), HasSubstr("Benutzer abgeschnitten")));
+              AllOf(HasSubstr("<html lang=\"de\">"), HasSubstr("Ausfall")));
   for (const std::string& line : split(all(Language::german)[0], '\n'))
     EXPECT_LE(display_width(line), 80U) << line;
 }

@@ -73,7 +73,7 @@ TEST(Assess, ASlowFailoverIsNotSaidToNeedAPerson) {
   const Assessment slow = assess(recovering_runs(), {.target_ms = 5000});
   EXPECT_EQ(slow.cluster_class, ClusterClass::data_ha);
   EXPECT_THAT(render(slow, {Format::markdown}),
-              AllOf(HasSubstr("nobody had to act"), Not(HasSubstr("a person has to act"))));
+              AllOf(HasSubstr("recovery takes too long"), Not(HasSubstr("needs a person"))));
 }
 
 // A lab can switch every node; the label says what the real cluster cannot.

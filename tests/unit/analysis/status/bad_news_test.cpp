@@ -8,6 +8,7 @@
 #include "harness/analysis/status/status.h"
 #include "reports/pages/night_message.h"
 #include "reports/render.h"
+#include "tests/mocks/synthetic_run.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall::bad_news_test {
@@ -63,6 +64,13 @@ struct Home {
     judge_night(tonight);
     take_risks(tonight, standing_risks(table, seen));
     return tonight;
+  }
+  Assessment assessment() const {
+    const auto made = std::make_shared<MadeWith>(MadeWith{.cluster = mocks::two_node_cluster()});
+    const auto row_of = [&made](const RunSummary& run) -> Row {
+      return std::make_shared<RunRow>(RunRow{run, made});
+    };
+    return assess_runs(pluck(table.runs, row_of), {}).value();
   }
   GateReport gate() const {
     GateReport report;
@@ -129,6 +137,11 @@ TEST(BadNews, TheWorstLeadsEverywhere) {
     for (const Finding& finding : {page_of(night, {}).finding, page_of(home.gate(), {}).finding}) {
       EXPECT_THAT(finding.meaning.english(), has_worst);
       EXPECT_NE(finding.tone, Tone::good);
+    }
+    // An assessment asks about faults, and not about headroom.
+    if (const unsigned of_runs = chosen & ~kOfLimits; of_runs != 0) {
+      EXPECT_THAT(page_of(home.assessment(), {}).finding.meaning.english(),
+                  HasSubstr(kPlants.at(std::countr_zero(of_runs)).words));
     }
     EXPECT_EQ(limits_finding(home).tone == Tone::good, (chosen & kOfLimits) == 0);
   }

@@ -40,7 +40,7 @@ TEST_F(Help, EveryCommandHasAnExampleAndNamesItsValues) {
 TEST_F(Help, ChoicesAndDefaultsAreToldInWords) {
   const std::string help = run({"help", "check"}).out;
   EXPECT_THAT(help, HasSubstr("one of console, json, md, html"));
-  EXPECT_THAT(help, HasSubstr("en or de (default: en)"));
+  EXPECT_THAT(help, HasSubstr("en or de (default: the cluster file's, or en)"));
   EXPECT_THAT(help, HasSubstr("outage"));
 }
 

@@ -51,6 +51,20 @@ TEST_F(StatusPage, HasTheFiguresOfTheFourFaultsInBothLanguages) {
                     HasSubstr("0 von 1.939")));
 }
 
+TEST_F(StatusPage, TheClusterFileChoosesGermanAndNoEnglishSentenceIsLeft) {
+  const fs::path stored = runs() / "kill-prod/cluster.yaml";
+  ASSERT_TRUE(write_file_atomic(stored, read_file(stored).value() + "language: de\n"));
+  fs::create_directory_symlink("kill-prod", runs() / "latest");
+  const std::regex english(R"(\b(the|is|of|and|not|from|with|loses|users)\b)");
+  for (const Argv& command :
+       {Argv{"trend", runs()}, Argv{"report", runs() / "kill-prod"}, Argv{"assess", runs()}}) {
+    const std::string said = run(command).out;
+    EXPECT_THAT(said, HasSubstr("Strom")) << command.front();
+    EXPECT_FALSE(std::regex_search(said, english)) << said;
+  }
+  EXPECT_THAT(run({"trend", runs(), "--lang", "en"}).out, HasSubstr("prod loses power"));
+}
+
 TEST_F(StatusPage, LinksToItsRunsAndTheyLinkBack) {
   markdown("en");
   ASSERT_EQ(run({"report", (runs() / "kill-prod").string()}).exit_code, 0);
