@@ -90,8 +90,10 @@ Text show_length(const OutageResult& outage, bool as_bound, Cards::Card& card) {
   if (!outage.ended_by_test_ms) return {};
   if (!as_bound) return by_repair ? Msg::card_ended_by_repair : Msg::card_ended_by_undo;
   card.value = Msg::card_not_by_itself;
-  return sentences({Msg::card_more_than, {DurationValue{*outage.ended_by_test_ms}}},
-                   by_repair ? Msg::card_until_repair : Msg::card_until_undo);
+  card.note = clauses(sentences({Msg::card_more_than, {DurationValue{*outage.ended_by_test_ms}}},
+                                by_repair ? Msg::card_until_repair : Msg::card_until_undo),
+                      card.note);
+  return {};
 }
 
 // An outage that only the test ended can break a limit, but earns no tick.

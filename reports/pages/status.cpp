@@ -25,8 +25,10 @@ Finding finding_of(const ClusterStatus& status) {
 }
 
 Text age_text(const std::string& seen_utc, const std::string& now_utc) {
-  const double seconds = parse_utc(now_utc).value_or(0) - parse_utc(seen_utc).value_or(0);
-  const auto days = static_cast<std::uint64_t>(std::max(0.0, seconds / 86'400));
+  const auto day_of = [](const std::string& utc) {
+    return std::floor(parse_utc(utc).value_or(0) / 86'400);
+  };
+  const auto days = static_cast<std::uint64_t>(std::max(0.0, day_of(now_utc) - day_of(seen_utc)));
   return days == 0 ? Text(Msg::status_seen_today) : Text(Msg::status_seen_ago, {CountValue{days}});
 }
 

@@ -117,7 +117,7 @@ Section faults_section(const ClusterStatus& status, const View& view) {
                {Msg::status_col_recovery},
                {Msg::status_col_lost},
                {Msg::status_col_copies},
-               {Msg::col_outcome, false, Column::verdict},
+               {Msg::status_col_verdict, false, Column::verdict},
                {Msg::status_col_measured, true}}};
   table.is_main = true;
   for (const auto& [run, is_outdated] : status.faults)

@@ -62,7 +62,7 @@ class Review {
       const bool continues =
           card.label.id == Msg::run_after_undo || card.label.id == Msg::run_after_repair;
       const Text figure =
-          card.value.id == Msg::card_not_by_itself ? bound_in(card.qualifier) : card.value;
+          card.value.id == Msg::card_not_by_itself ? bound_in(card.note) : card.value;
       const OutageValue length = Claim{seen_, scenario_, card.label, nullptr, &figure}.shown();
       const bool has_length = length.observed && length.lower_ms;
       if (!continues) outage = subject_of(card.label, has_length ? sole_ : nullptr);

@@ -82,6 +82,9 @@ scenarios=(--scenarios "$top/tests/e2e/nights")
 sed -i 's/^  faults: .*/  faults: nightly/' "$work/cluster.yaml"
 check "a night rehearses" has '[.runs[] | .scenario, .rehearsal.could_take_over] == ["rehearsal", true]'
 check "and is good" test $status -eq 0
+check "but the owner hears what a power cut would lose" heard 'A power cut would lose uploads' 1
+check "which leads the night's page" grep -q '^# .*AT RISK' "$night/night.md"
+check "and the status page" grep -q '^1[.] A power cut would lose' "$runs/index.md"
 check "faults have had their turn this week" has '[.passed_over[].reason] == ["not-due", "not-due"]'
 
 # Stopped while a fault holds. The one whose proof is older would be next.
@@ -95,7 +98,7 @@ night --yes
 wait
 check "a night that was stopped" test $status -eq 130
 check "its run is kept, and nothing began after it" has '.ended_by == "stopped" and (.runs | length) == 1 and [.passed_over[].reason] == ["stopped"]'
-check "who stopped it knows" test "$(find "$work/phone" -type f | wc -l)" -eq 2
+check "who stopped it knows" test "$(find "$work/phone" -type f | wc -l)" -eq 3
 check "there is no other run" test "$(runs_made)" -eq $((before + 1))
 check "the service is back" serves
 

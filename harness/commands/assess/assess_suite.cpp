@@ -224,7 +224,6 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
                  runs_elsewhere(suite, plan, past, today),
                  cluster.year.value_or(YearConfig()),
                  {}};
-  if (!suite.dry_run && !past.empty()) made.installed = today;
   if (suite.dry_run) {
     if (rehearsal) print_survey(*rehearsal, cluster, table.runs);
     print_suite(plan, open, to_run, cluster, table.runs);
@@ -254,6 +253,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
                 run_planned(request, cluster, to_run,
                             !wants_all || to_run.size() < plan.scenarios.size(), stop));
   if (!is_clean) made.code = ExitCode::dirty;
+  if (!past.empty() && !made.survey->rehearsal && to_run.empty()) made.installed = today;
   // Adds the new runs to the memory, so that the next night finds them.
   ERNSTFALL_CHECK(recall(suite.runs, cluster.name, suite.folder));
   return made;

@@ -29,7 +29,7 @@ struct SuiteRuns {
   YearConfig year;                               // of today's cluster file
   std::vector<JournalCount> journals;
   std::shared_ptr<const Survey> survey = {};  // none in a dry run
-  std::optional<Installed> installed = {};    // none: there were no runs before
+  std::optional<Installed> installed = {};    // none: the newest run knows it as well
 };
 
 // Runs what is missing and allowed, one scenario after the other. Ends early when stopped, or when a run is

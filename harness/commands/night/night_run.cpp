@@ -162,7 +162,6 @@ class NightInProgress {
     take_findings(night_, *report);
     note_move(night_, report->situation, cluster_);
     check_ = *report;
-    remember_check(settings_.runs, {cluster_, now_utc(), std::make_shared<LintReport>(check_)});
     // A run waits for the end of a maintenance.
     if (night_.are_users_harmed() && night_.users->state != Users::maintenance)
       end(NotRun::unwell, night_.users->why, night_.users);
@@ -351,6 +350,10 @@ class NightInProgress {
     note_longer_outages(night_, table_.runs);
     night_.ended_utc = now_utc();
     judge_night(night_);
+    // A night that was itself locked out has withdrawn its findings.
+    if (night_.was_checked)
+      remember_check(settings_.runs,
+                     {cluster_, night_.started_utc, std::make_shared<LintReport>(check_)});
     take_risks(night_, standing_risks(table_, read_last_seen(settings_.runs, cluster_.name)));
   }
 

@@ -35,6 +35,9 @@ std::filesystem::path status_page_above(const std::filesystem::path& folder) {
 }
 
 void remember_check(const std::filesystem::path& runs, const Survey& survey) {
+  // If no member answers, it may be this machine that is offline.
+  const auto& members = survey.check->situation.state.members;
+  if (!members.empty() && std::ranges::none_of(members, &outage::Member::is_up)) return;
   LastSeen seen = read_last_seen(runs, survey.cluster.name);
   seen.findings = risks_of_check(survey, seen.findings);
   seen.checked_utc = survey.utc;

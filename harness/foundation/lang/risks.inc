@@ -19,14 +19,14 @@ MESSAGE(risk_dirty, "The test \"{test}\" could not be undone, so a node may stil
         "Der Test „{test}“ ließ sich nicht zurücknehmen, daher ist vielleicht noch ein Knoten gestört.")
 MESSAGE(risk_damages, "In the test \"{test}\", the copies of the data were no longer safe.",
         "Im Test „{test}“ waren die Kopien der Daten nicht mehr sicher.")
-MESSAGE(risk_no_start, "The service did not start again after {bad} of {all} power {all|cut|cuts} on a copy.",
-        "Nach {bad} von {all} {all|Stromausfall|Stromausfällen} auf einer Kopie startete der Dienst nicht mehr.")
-MESSAGE(risk_no_uploads, "The service took no new uploads after {bad} of {all} power {all|cut|cuts} on a copy.",
-        "Nach {bad} von {all} {all|Stromausfall|Stromausfällen} auf einer Kopie nahm der Dienst keine Uploads mehr an.")
-MESSAGE(risk_cut_loses, "A power cut would lose uploads. On a copy it lost {lost} of {all} that the service had acknowledged.",
-        "Ein Stromausfall würde Uploads kosten. Auf einer Kopie fehlten danach {lost} von {all}, die der Dienst bestätigt hatte.")
-MESSAGE(risk_cut_loses_some, "A power cut would lose uploads. On a copy it lost {lost} that the service had acknowledged.",
-        "Ein Stromausfall würde Uploads kosten. Auf einer Kopie fehlten danach {lost}, die der Dienst bestätigt hatte.")
+MESSAGE(risk_no_start, "The service did not start again after {bad} of {all} power {all|cut|cuts} on a test copy.",
+        "Nach {bad} von {all} {all|Stromausfall|Stromausfällen} auf einer Testkopie startete der Dienst nicht mehr.")
+MESSAGE(risk_no_uploads, "The service took no new uploads after {bad} of {all} power {all|cut|cuts} on a test copy.",
+        "Nach {bad} von {all} {all|Stromausfall|Stromausfällen} auf einer Testkopie nahm der Dienst keine Uploads mehr an.")
+MESSAGE(risk_cut_loses, "A power cut would lose uploads. On a test copy it lost {lost} of {all} that the service had acknowledged.",
+        "Ein Stromausfall würde Uploads kosten. Auf einer Testkopie fehlten danach {lost} von {all}, die der Dienst bestätigt hatte.")
+MESSAGE(risk_cut_loses_some, "A power cut would lose uploads. On a test copy it lost {lost} that the service had acknowledged.",
+        "Ein Stromausfall würde Uploads kosten. Auf einer Testkopie fehlten danach {lost}, die der Dienst bestätigt hatte.")
 MESSAGE(risk_loses, "The test \"{test}\" lost {lost} {lost|upload|uploads} that the service had acknowledged.",
         "Der Test „{test}“ kostete {lost} {lost|Upload, den|Uploads, die} der Dienst bestätigt hatte.")
 MESSAGE(risk_no_standby, "The standby could not have taken over in its last rehearsal.",
@@ -51,8 +51,8 @@ MESSAGE(risk_to_do, "To do: {action}", "Zu tun: {action}")
 MESSAGE(do_heal, "Run `ernstfall heal {run}`.", "Führen Sie `ernstfall heal {run}` aus.")
 MESSAGE(do_read_run, "Read the report of that run.", "Lesen Sie den Bericht dieses Laufs.")
 MESSAGE(do_find_cure, "Run `ernstfall assess`, which names the change that helps.", "Führen Sie `ernstfall assess` aus; es nennt die Änderung, die hilft.")
-MESSAGE(do_flush, "Make the service flush uploads before it answers, with `ernstfall plan --only durable-uploads`.",
-        "Lassen Sie den Dienst Uploads vor der Antwort sichern, mit `ernstfall plan --only durable-uploads`.")
+MESSAGE(do_flush, "Make the service flush uploads before it answers. `ernstfall plan --only durable-uploads` writes the script.",
+        "Lassen Sie den Dienst Uploads vor der Antwort sichern. `ernstfall plan --only durable-uploads` schreibt das Skript dazu.")
 MESSAGE(do_plan, "Run `ernstfall plan` to see which change would help.", "Führen Sie `ernstfall plan` aus, um zu sehen, welche Änderung hilft.")
 MESSAGE(do_check, "Mend it as `ernstfall check` says under {rule}.", "Beheben Sie das, wie `ernstfall check` es unter {rule} beschreibt.")
 MESSAGE(do_make_room, "Make room there.", "Schaffen Sie dort Platz.")

@@ -35,7 +35,7 @@ TEST(OneScreen, HasTheVerdictExplainedTheFiguresWhyAndOneStep) {
       AllOf(HasSubstr("VIOLATED The cluster did not recover during the fault, only after it. "
                       "The outage was too long."),
             HasSubstr("BACKUP-LIKE (it has a second copy"),
-            HasSubstr("does not recover by itself (≥ 1 min 02.0 s until the fault was undone)"),
+            HasSubstr("users cut off does not recover by itself limit"),
             HasSubstr("mirror did not take over"), HasSubstr("write a runbook"),
             Not(HasSubstr("Corosync")), Not(HasSubstr("webdav.")), Not(HasSubstr("E5"))));
   const std::vector<std::string> lines = split(render(report, {.one_screen = true}), '\n');

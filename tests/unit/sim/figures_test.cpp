@@ -63,7 +63,8 @@ TEST(Figures, AnOutageThatTheUndoEndedIsABoundWhateverTheHold) {
       EXPECT_THAT(report.why.english(), AllOf(HasSubstr("mirror did not take over within"),
                                               Not(HasSubstr("DRBD to notice"))));
       for (const Format format : {Format::console, Format::markdown, Format::html})
-        EXPECT_THAT(render(report, {format}), HasSubstr("until the fault was undone"));
+        EXPECT_THAT(render(report, {format}), HasSubstr("does not recover by itself"));
+      EXPECT_THAT(render(report, {Format::html}), HasSubstr("until the fault was undone"));
     });
 }
 

@@ -113,6 +113,8 @@ TEST(SimulatedNights, HeadroomThatRunsOutIsToldOnceAndLeavesTheOutcomeAlone) {
       NightReport night = nights.night({"kill-service"}).value();
       EXPECT_EQ(night.outcome, NightOutcome::good);
       night.findings.clear();  // a warning about the simulated DRBD would be news too
+      std::erase_if(night.risks,
+                    [](const Risk& one) { return one.source != Risk::Source::limits; });
       told.push_back(is_told(owner, "owner", night, &before));
       night.told["owner"] = known_after("owner", night, &before, told.back());
       before = night_from(Json::parse(render_json(night)), {});

@@ -40,7 +40,7 @@ TEST(Survival, WithoutTheMeansTheFaultIsShortAndOnlyTheTimeAfterItCounts) {
     EXPECT_NEAR(held_s(report), 20, 1);
     EXPECT_THAT(run_headline(report).english(),
                 AllOf(HasSubstr("did not recover during the fault, but in time after it"),
-                      HasSubstr("no known means")));
+                      HasSubstr("Nothing is set up that could do better")));
   });
 }
 

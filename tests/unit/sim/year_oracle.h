@@ -39,6 +39,8 @@ class Oracle {
     wrong_.clear();
     ++silent_nights_;
     ++nights_since_record_;
+    ++nights_since_loss_;
+    if (night.loses_files && !night.is_untested()) nights_since_loss_ = 0;
     const bool has_trouble = note_troubles(night);
     demand(night.is_outage || night.repairs == 0, "it repaired while users were served");
     demand(night.messages.size() <= 1, "more than one message");
@@ -55,6 +57,7 @@ class Oracle {
 
  private:
   static constexpr int kWeek = 7;
+  static constexpr int kMonth = 30;
   static constexpr std::size_t kTitleMax = 70;
   static constexpr std::size_t kTextMax = 1200;
 
@@ -93,6 +96,7 @@ class Oracle {
            "it could have seen that users are served");
     demand(!has(title, "all is well") || (!night.is_untested() && !night.loses_files),
            "all is not well");
+    demand(!has(title, "all is well") || nights_since_loss_ >= kMonth, "it forgot a loss");
     demand(night.loses_files || !has(title, " lost "), "a false loss");
     for (const char* blame : {"unhealthy", "not ready", "has errors", "Error ", "EMERGENCY"})
       demand(night.is_outage || !has(title + message.text, blame), "it blames the cluster");
@@ -113,6 +117,7 @@ class Oracle {
   std::string tonight_;
   int silent_nights_ = -1;
   int nights_since_record_ = -1;
+  int nights_since_loss_ = kMonth;
   bool loss_is_known_ = false;
   bool owes_all_clear_ = false;
 };

@@ -54,6 +54,8 @@ class Year : public Simulation {
                    "ignore:\n"
                    "  - {rule: drbd.unfenced, reason: a plain pair, until: '2030-01-01'}\n"
                    "  - {rule: drbd.long-resync, reason: the defaults, until: '2030-01-01'}\n"
+                   "accept: [{scenario: kill-service, rto_max: 60s, reason: nothing restarts it, "
+                   "until: '2030-01-01'}]\n"
                    "notify: [{kind: ntfy, url: 'https://push.example.org/phone'}]"),
         fate_(seed) {
     world.phone = [this](const Write& request) {
@@ -158,12 +160,14 @@ TEST(YearOracle, FindsSilenceLiesAndNeedlessRepairs) {
   };
   const char* const well = "users are served; all is well";
   EXPECT_TRUE(holds({says(outage, "users are cut off"), says({}, well), {}}));
-  EXPECT_TRUE(holds({unheard, says({}, well, "1 file lost there. Nothing to do")}));
+  const char* const at_risk = "users are served; uploads can be lost";
+  EXPECT_TRUE(holds({unheard, says({}, at_risk, "1 file lost there. To do")}));
+  EXPECT_FALSE(holds({unheard, says({}, well, "1 file lost there. Nothing to do")}));
   EXPECT_FALSE(holds({says(outage, "users are cut off"), outage}));
   EXPECT_FALSE(holds({says(outage, "users are served; nothing was tested")}));
   EXPECT_FALSE(holds({says(ban, "users are cut off; nothing was tested")}));
   EXPECT_FALSE(holds({says(ban, "users are served; nothing was tested", "unhealthy. To do")}));
-  EXPECT_FALSE(holds({unheard, says({}, well)}));
+  EXPECT_FALSE(holds({unheard, says({}, at_risk)}));
   EXPECT_FALSE(holds({says({}, well)}));
   EXPECT_FALSE(holds({{.repairs = 1}}));
   EXPECT_FALSE(holds(std::vector<Night>(9)));

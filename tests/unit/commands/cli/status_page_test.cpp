@@ -82,7 +82,7 @@ TEST_F(StatusPage, KeepsTheRisksOfRunsWhoseFoldersAreGone) {
   markdown("en");
   fs::remove_all(runs() / "kill-prod");
   EXPECT_THAT(markdown("en"),
-              AllOf(HasSubstr("On a copy it lost 77 of 134"), Not(HasSubstr("(<kill-prod"))));
+              AllOf(HasSubstr("On a test copy it lost 77 of 134"), Not(HasSubstr("(<kill-prod"))));
 }
 
 }  // namespace
