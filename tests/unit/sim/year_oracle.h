@@ -23,6 +23,7 @@ struct Night {
   bool disk_is_full = false;
   bool is_killed = false;
   bool phone_fails = false;
+  bool finds_single_points = false;  // for the first time
   // What came of it.
   std::vector<Message> messages = {};
   int repairs = 0;
@@ -79,6 +80,8 @@ class Oracle {
       tonight_ = night.is_outage ? "" : "nothing was tested";
     else if (night.loses_files && !loss_is_known_)
       tonight_ = " lost ";
+    else if (night.finds_single_points)
+      tonight_ = "keep users out";
     if (!night.is_untested()) loss_is_known_ = night.loses_files;
     if (!tonight_.empty()) owed_.push_back(tonight_);
     if (night.is_untested() && tonight_.empty()) owed_.emplace_back("");

@@ -54,8 +54,6 @@ class Year : public Simulation {
                    "ignore:\n"
                    "  - {rule: drbd.unfenced, reason: a plain pair, until: '2030-01-01'}\n"
                    "  - {rule: drbd.long-resync, reason: the defaults, until: '2030-01-01'}\n"
-                   "accept: [{scenario: kill-service, rto_max: 60s, reason: nothing restarts it, "
-                   "until: '2030-01-01'}]\n"
                    "notify: [{kind: ntfy, url: 'https://push.example.org/phone'}]"),
         fate_(seed) {
     world.phone = [this](const Write& request) {
@@ -72,6 +70,7 @@ class Year : public Simulation {
   const Night& next_night() {
     Scheduler::get().skip(24h - (steady_now() - first_) % 24h);
     tonight_ = fate_.next();
+    tonight_.finds_single_points = std::exchange(is_first_night_, false);
     begin_troubles();
     as_harness([this] { (void)run_night(cluster, scenarios_, request<NightSettings>(), {}); });
     wait_for_keepers();
@@ -112,6 +111,7 @@ class Year : public Simulation {
 
   Fate fate_;
   Night tonight_;
+  bool is_first_night_ = true;
   int refusal_ = 0;
   const std::vector<Scenario> scenarios_{scenario("kill-service", kShortKill)};
   const SteadyTime first_ = steady_now();
@@ -140,8 +140,10 @@ TEST(SimulatedYear, EveryTroubleIsToldUnderATrueTitle) {
       for (const auto& message : night.messages) ++titles[message.title];
     }
     for (const auto& [title, count] : titles) fmt::print("{:>4} {}\n", count, title);
-    for (const char* words : {"cut off", "lost", "nothing was tested", "all is well"})
+    for (const char* words : {"cut off", "lost", "nothing was tested", "keep users out"})
       EXPECT_THAT(titles, testing::Contains(testing::Key(testing::HasSubstr(words))));
+    EXPECT_THAT(titles, testing::Each(testing::Key(testing::Not(testing::HasSubstr("is well")))))
+        << "nothing can replace a node of this cluster";
   });
 }
 
