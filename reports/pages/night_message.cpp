@@ -164,6 +164,7 @@ std::vector<Text> lines_of(const NightReport& night) {
   for (const Text& line : night_error_texts(night, true)) add(line);
   if (!night.risks.empty() && is_news(night.risks.front()) && !night.are_users_harmed())
     add(night.risks.front().what);
+  for (const Text& line : night_new_risks(night)) add(line);
   if (!night.ended_by && has_tested_nothing(night))
     for (const NightPassedOver& one : night.passed_over)
       add(labelled(one.scenario, with_note(words_for(one.reason), one.detail)));

@@ -269,19 +269,26 @@ Text standing_acceptance(const NightRun& run) {
   return run.run.accepted && run.news != NightNews::broke ? broke_text(run.run) : Text();
 }
 
+// The worst one stands in the headline, and the runs of this night speak for themselves.
+std::vector<Text> night_new_risks(const NightReport& night) {
+  std::vector<Text> texts;
+  for (const Risk& risk : night.risks) {
+    const auto is_its_run = [&risk](const NightRun& one) {
+      return one.is_bad() && one.run.run_id == risk.run_id;
+    };
+    if (is_news(risk) && &risk != night.risks.data() && contains(night.new_risks, risk.subject) &&
+        std::ranges::none_of(night.runs, is_its_run))
+      texts.push_back(risk.what);
+  }
+  return texts;
+}
+
 std::vector<Text> night_news_texts(const NightReport& night, NewsFor place) {
   const bool brief = place != NewsFor::page;
   std::vector<Text> news;
   for (const NightRun& run : night.runs)
     if (run.has_new_loss()) news.push_back({Msg::ni_new_loss, {inner(night_loss_text(run.run))}});
   if (!night.move.empty()) news.push_back(night.move);
-  // The worst one stands in the headline, and the runs of this night speak for themselves.
-  for (const Risk& risk : night.risks)
-    if (is_news(risk) && &risk != night.risks.data() && contains(night.new_risks, risk.subject) &&
-        std::ranges::none_of(night.runs, [&risk](const NightRun& one) {
-          return one.is_bad() && one.run.run_id == risk.run_id;
-        }))
-      news.push_back(risk.what);
   // A night that died has had a message of its own, or is among the undelivered.
   if (night.night_before_cut && place != NewsFor::message) news.emplace_back(Msg::ni_before_cut);
   for (const std::string& run : night.finished) news.push_back({Msg::ni_finished_pending, {run}});
@@ -303,6 +310,8 @@ std::vector<Text> night_news_texts(const NightReport& night, NewsFor place) {
     news.push_back(
         {Msg::lim_night_short, {inner(resource_text(one.resource, one.place)), one.node}});
   for (const NightDoubt& doubt : night.doubts) news.push_back(doubt_text(doubt));
+  if (place != NewsFor::message)
+    std::ranges::move(night_new_risks(night), std::back_inserter(news));
   add_finding_texts(night, false, brief, news);
   const std::size_t shown =
       brief ? std::min(kBriefListMax, night.changes.size()) : night.changes.size();

@@ -17,6 +17,7 @@ Text night_users_text(const NightReport& night);
 Text night_users_evidence(const NightReport& night);
 Text night_loss_text(const RunSummary& run);  // "5 test files lost in kill-prod"
 Text night_users_sentence(const NightReport& night);
+std::vector<Text> night_new_risks(const NightReport& night);
 Finding night_finding(const NightReport& night);
 Text night_headline(const NightReport& night);
 // Why it ended early, or never began; empty: it did neither.

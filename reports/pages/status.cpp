@@ -57,7 +57,7 @@ Paragraph tightest_limit(const LastSeen& seen) {
 }
 
 Section worst_risks(const ClusterStatus& status, const View& view) {
-  Items list{.numbered = true};
+  Items list{{}, {}, true};
   for (const Risk& risk : status.risks)
     if (list.items.size() < kLeadingRisks) list.items.push_back(risk_cell(risk, status, view));
   return {Msg::status_worst_risks,

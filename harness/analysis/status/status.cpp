@@ -90,7 +90,8 @@ std::optional<Assessment> assessment_of(const StatusSources& sources, Runs runs,
     if (today.is_that_of(*run) && ++taken[run->scenario] <= kMostRunsForClass)
       add_once(runs, &*run);
   std::erase_if(runs, [](const RunSummary* run) { return run->folder.empty(); });
-  Result<Assessment> assessment = assess_runs(rows_for(runs, sources), {.installed = today});
+  Result<Assessment> assessment =
+      assess_runs(rows_for(runs, sources), {.target_ms = {}, .installed = today});
   if (!assessment) return std::nullopt;
   take_predictions(*assessment, sources.seen.findings);
   return std::move(*assessment);

@@ -124,9 +124,10 @@ TEST_F(Predicted, ARunOnAnotherInventoryProvesNothing) {
   add_run(NeedKind::data_power, "prod").environment["inventory: image"] = "old";
   const Rows runs = rows_of(faults);
   Environment now = runs.front()->settings->values;
-  EXPECT_EQ(assess_runs(runs, {.installed = Installed(now, {})})->counted, 1U);
+  EXPECT_EQ(assess_runs(runs, {.target_ms = {}, .installed = Installed(now, {})})->counted, 1U);
   now["inventory: image"] = "new";
-  const Assessment changed = assess_runs(runs, {.installed = Installed(now, {})}).value();
+  const Assessment changed =
+      assess_runs(runs, {.target_ms = {}, .installed = Installed(now, {})}).value();
   EXPECT_EQ(changed.counted, 0U);
   EXPECT_EQ(changed.left_out.at(0).text.id, Msg::assess_outdated);
 }

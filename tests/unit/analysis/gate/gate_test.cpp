@@ -216,7 +216,7 @@ TEST(Gate, AnotherViolationPassesOnlyIfItIsOldOrAccepted) {
 TEST(Gate, AFurtherChangeDoesNotClearAStop) {
   const std::vector<RunSummary> past{run("good", "kill", "8.4.10"), run("slow", "kill", kOld),
                                      run("slow-at-night", "kill", kOld)};
-  std::vector<PastGate> gates{{.worse_runs = {"slow"}}};
+  std::vector<PastGate> gates{{"", "", Verdict::fail, {"slow"}}};
   const auto base = [&] { return plan_for({gated("kill")}, past, today(), 1, gates).scenarios[0]; };
   EXPECT_THAT(base().before, ElementsAre("good"));
   GateReport unnamed;
@@ -227,7 +227,7 @@ TEST(Gate, AFurtherChangeDoesNotClearAStop) {
   EXPECT_THAT(unnamed.why.english(), HasSubstr("--scenario kill"));
   const Installed rolled_back(made_on("8.4.10", usual()), usual());
   EXPECT_FALSE(plan_for({}, past, rolled_back, 1, gates).scenarios.at(0).awaits_repeat);
-  gates.push_back({.passed_runs = {"slow"}});  // with a wider tolerance
+  gates.push_back({"", "", Verdict::pass, {}, {"slow"}});  // with a wider tolerance
   EXPECT_THAT(base().before, ElementsAre("slow", "slow-at-night"));
   EXPECT_EQ(judged({failing(run("1", "kill", kOld), "no-split-brain")}, {}).outcome,
             Verdict::unknown);

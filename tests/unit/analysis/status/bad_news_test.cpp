@@ -27,7 +27,7 @@ std::string utc_of(int day) {
 
 struct Home {
   RunTable table{"home"};
-  LastSeen seen{.limits_utc = utc_of(1), .limits = {disk_with(80)}};
+  LastSeen seen{{}, {}, utc_of(1), {disk_with(80)}};
 
   static Limit disk_with(double free) {
     const FirstWarning in_time{"DiskFills", 3600};
@@ -48,10 +48,11 @@ struct Home {
     run.verdict = failed.empty() ? RunVerdict::pass : RunVerdict::violated;
     return run;
   }
-  PastRehearsal& add_cuts(double lost, int day = 1) {
-    return add("rehearsal", {}, day)
-        .rehearsal.emplace(
-            PastRehearsal{.could_take_over = true, .cut_acknowledged = 130, .cut_lost = lost});
+  void add_cuts(double lost, int day = 1) {
+    PastRehearsal& rehearsal = add("rehearsal", {}, day).rehearsal.emplace();
+    rehearsal.could_take_over = true;
+    rehearsal.cut_acknowledged = 130;
+    rehearsal.cut_lost = lost;
   }
 
   Risks risks() const { return status_of({table, utc_of(2), seen}).risks; }
@@ -66,9 +67,12 @@ struct Home {
     return tonight;
   }
   Assessment assessment() const {
-    const auto made = std::make_shared<MadeWith>(MadeWith{.cluster = mocks::two_node_cluster()});
+    const auto made = std::make_shared<MadeWith>(MadeWith{{}, mocks::two_node_cluster(), {}});
     const auto row_of = [&made](const RunSummary& run) -> Row {
-      return std::make_shared<RunRow>(RunRow{run, made});
+      const auto row = std::make_shared<RunRow>();
+      static_cast<RunSummary&>(*row) = run;
+      row->made_with = made;
+      return row;
     };
     return assess_runs(pluck(table.runs, row_of), {}).value();
   }
@@ -112,7 +116,9 @@ Home home_with(unsigned chosen) {
 }
 
 Finding limits_finding(const Home& home) {
-  return page_of(LimitsReport{.cluster = "home", .limits = home.seen.limits}, {}).finding;
+  LimitsReport report;
+  report.limits = home.seen.limits;
+  return page_of(report, {}).finding;
 }
 
 TEST(BadNews, AGoodClusterHasNone) {

@@ -333,7 +333,7 @@ TEST_F(RunsFolder, TheTrendPutsAFailoverBesideThePredictionBeforeIt) {
   EXPECT_EQ(trend.failovers[1].predicted_ms, std::nullopt);
   ASSERT_THAT(trend.months, SizeIs(1));
   EXPECT_EQ(trend.months[0].outage_ms, 4 * 41'000);
-  EXPECT_THAT(render(ClusterStatus{trend}, {Format::html}), HasSubstr("29.0"));
+  EXPECT_THAT(render(status_of({recall(), trend.now_utc}), {Format::html}), HasSubstr("29.0"));
   // The prediction for a pod that a person moves has no part of the wait, not even DRBD's.
   write_with("g", 7, R"({"rto": {"recovered_by": "operator"}, "phases": [
     {"until": "first failure", "end_ms": 1000}, {"until": "noticed by DRBD", "end_ms": 12000},

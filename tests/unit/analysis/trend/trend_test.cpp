@@ -168,7 +168,7 @@ TEST(Trend, SlowerAnswersAreFollowedLikeOutages) {
   ASSERT_THAT(row.latency_shifts, SizeIs(1));
   EXPECT_EQ(row.latency_shifts[0].since_utc, utc_of(25));
   EXPECT_TRUE(row.is_slower());
-  EXPECT_THAT(render(ClusterStatus{slower}, {Format::markdown}),
+  EXPECT_THAT(render(status_of({{"home", row.runs}, utc_of(36)}), {Format::markdown}),
               testing::AllOf(HasSubstr("answers during the fault have been slower since"),
                              HasSubstr("(before: 20 ms)")));
   EXPECT_FALSE(trend_with(80).scenarios.at(0).is_slower()) << "nobody notices 20 ms";
