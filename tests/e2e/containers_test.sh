@@ -86,5 +86,23 @@ broken_version() {
   check "and its own words say why" json_has "$result" '.why | test("cannot read its settings")' .why
 }
 
+finds_it_dying() {
+  ernstfall check --cluster "$cluster" >"$said" 2>&1
+  has_said 'home_cloud_1 keeps ending on prod'
+}
+start_version() { # TAG
+  plant prod "cd /opt/home && sed -i 's|lab/cloud:.*|lab/cloud:$1|' docker-compose.yml &&
+    docker-compose up --detach"
+}
+keeps_dying() {
+  said=$work/said.log
+  start_version broken
+  check "check sees a container that keeps dying" eventually 90 finds_it_dying || cat "$said" >&3
+  check "and quotes why" has_said 'It ended with "error: this version cannot read its settings'
+  start_version 1
+  check "the old version serves again" \
+    eventually 60 on_node prod 'curl -f http://localhost:9200/status.php'
+}
+
 for case in "$@"; do $case; done
 finish

@@ -84,7 +84,7 @@ lab_test(archive 800 archive "bare_system bookworm" night power_cut arm64 "bare_
          power_cut arm64 with_systemd COVERS packaging/portable/ .ci/archive.sh
          BUILD 1400 quickstart --archive)
 lab_test(k3d_short 200 k3d the_lab throttle COVERS ${k3d_code})
-lab_test(containers_short 300 containers with_compose rehearsal pulled_version
+lab_test(containers_short 340 containers with_compose rehearsal pulled_version keeps_dying
          COVERS ${containers_code})
 lab_test(entry_short 620 entry take "control_off 20" LOAD machine COVERS ${entry_code})
 lab_test(limits_short 150 limits reads LOAD machine COVERS ${limits_code})
