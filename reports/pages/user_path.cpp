@@ -8,53 +8,75 @@
 namespace ernstfall {
 namespace {
 
+// In pixels. Without room for the hops' names beside their marks, they stand above them.
+struct PathLayout {
+  const char* css_class;
+  std::size_t labels;
+  std::size_t column;
+  std::size_t row;
+  std::size_t label_rise;
+  std::size_t name_letters;
+};
+constexpr PathLayout kWidePath{"wide", 290, 160, 26, 0, 14};
+constexpr PathLayout kNarrowPath{"narrow", 0, 90, 44, 19, 9};
+
 class PathPicture {
  public:
-  PathPicture(const UserPath& path, Argv nodes, const Argv& single_points, Language language)
+  PathPicture(const UserPath& path, Argv nodes, const Argv& single_points, Language language,
+              const PathLayout& layout)
       : hops_(path.hops),
         nodes_(std::move(nodes)),
         single_points_(single_points),
-        language_(language) {
+        language_(language),
+        layout_(layout) {
     for (const Hop& hop : hops_)
       for (const std::string& node : hop.nodes) add_once(nodes_, node);
   }
 
   std::string svg() {
-    const std::size_t height = y_of(hops_.size()) - (kRow / 4) + (single_points_.empty() ? 0 : 12);
+    const std::size_t height = y_of(hops_.size()) - layout_.label_rise - (layout_.row / 4) +
+                               (single_points_.empty() ? 0 : 12 * single_point_lines().size());
     for (const std::string& node : nodes_) draw_node(node, height);
     for (std::size_t row = 0; row < hops_.size(); ++row) draw_hop(row);
     return fmt::format(
-        R"(<div class="path"><svg role="img" aria-label="{0}" width="{1}" viewBox="0 0 {1} {2}">{3}{4}</svg></div>)",
-        escape_html(say(language_, Msg::path_title)), kLabels + (kColumn * nodes_.size()), height,
-        back_, marks_);
+        R"(<svg class="{0}" role="img" aria-label="{1}" width="{2}" viewBox="0 0 {2} {3}">{4}{5}</svg>)",
+        layout_.css_class, escape_html(say(language_, Msg::path_title)),
+        layout_.labels + (layout_.column * std::max<std::size_t>(nodes_.size(), 3)), height, back_,
+        marks_);
   }
 
  private:
-  static constexpr std::size_t kLabels = 290;
-  static constexpr std::size_t kColumn = 160;
-  static constexpr std::size_t kRow = 26;
-
-  static std::size_t y_of(std::size_t row) { return 44 + (kRow * row); }
+  std::size_t y_of(std::size_t row) const { return 44 + layout_.label_rise + (layout_.row * row); }
   std::size_t x_of(const std::string& node) const {
-    return kLabels + (kColumn / 2) +
-           (kColumn * static_cast<std::size_t>(std::ranges::find(nodes_, node) - nodes_.begin()));
+    const auto column = static_cast<std::size_t>(std::ranges::find(nodes_, node) - nodes_.begin());
+    return layout_.labels + (layout_.column / 2) + (layout_.column * column);
+  }
+
+  // A narrow column breaks it before its last word.
+  Argv single_point_lines() const {
+    const std::string words = say(language_, Msg::glance_single_point);
+    const std::size_t space = words.rfind(' ');
+    if (layout_.labels > 0) return {words};
+    return {words.substr(0, space), words.substr(space + 1)};
   }
 
   void draw_node(const std::string& node, std::size_t height) {
     const bool is_single = contains(single_points_, node);
     back_ += fmt::format(
         R"(<rect{} x="{}" y="0" width="{}" height="{}" rx="8"/><text class="node" x="{}" y="22">{}</text>)",
-        is_single ? R"( class="single")" : "", x_of(node) - (kColumn / 2) + 4, kColumn - 8, height,
-        x_of(node), escape_html(elide(node, 14)));
-    if (is_single)
+        is_single ? R"( class="single")" : "", x_of(node) - (layout_.column / 2) + 4,
+        layout_.column - 8, height, x_of(node), escape_html(elide(node, layout_.name_letters)));
+    const Argv lines = is_single ? single_point_lines() : Argv();
+    for (std::size_t i = 0; i < lines.size(); ++i)
       marks_ += fmt::format(R"(<text class="single" x="{}" y="{}">{}</text>)", x_of(node),
-                            height - 9, escape_html(say(language_, Msg::glance_single_point)));
+                            height + 3 - (12 * (lines.size() - i)), escape_html(lines[i]));
   }
 
   void draw_hop(std::size_t row) {
     const Hop& hop = hops_[row];
     const std::size_t y = y_of(row);
-    marks_ += fmt::format(R"(<text x="{}" y="{}">{}</text>)", hop.is_need() ? 16 : 0, y + 5,
+    marks_ += fmt::format(R"(<text x="{}" y="{}">{}</text>)", hop.is_need() ? 16 : 0,
+                          y + 5 - layout_.label_rise,
                           escape_html(elide(say(language_, hop.title()), 40)));
     for (const std::string& node : nodes_) {
       if (contains(hop.nodes, node) || contains(hop.spares, node))
@@ -70,7 +92,7 @@ class PathPicture {
         if (previous_ != row)
           back_ += fmt::format(R"(<path class="{0}" d="M{1},{2} C{1},{3} {4},{3} {4},{5}"/>)",
                                hop.is_need() ? "need" : "way", x_of(from), y_of(previous_),
-                               y - (kRow / 2), x_of(to), y);
+                               y - (layout_.row / 2), x_of(to), y);
     if (!hop.is_need()) previous_ = row;
   }
 
@@ -78,6 +100,7 @@ class PathPicture {
   Argv nodes_;
   const Argv& single_points_;
   Language language_;
+  const PathLayout& layout_;
   std::size_t previous_ = 0;  // the last row that a request has passed
   std::string back_;
   std::string marks_;
@@ -106,7 +129,12 @@ std::vector<Text> loss_lines(const NodeLoss& loss, const UserPath& path) {
 
 Picture path_picture(const UserPath& path, const Argv& nodes, const Argv& single_points,
                      Language language) {
-  return {{}, PathPicture(path, nodes, single_points, language).svg(), Msg::path_legend};
+  const auto drawn = [&](const PathLayout& layout) {
+    return PathPicture(path, nodes, single_points, language, layout).svg();
+  };
+  return {{},
+          fmt::format(R"(<div class="path">{}{}</div>)", drawn(kWidePath), drawn(kNarrowPath)),
+          Msg::path_legend};
 }
 
 Table loss_table(const LintReport& report) {

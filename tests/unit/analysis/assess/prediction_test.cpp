@@ -301,17 +301,21 @@ TEST_F(Predicted, AWatchdogThatNoRunHasTriedMayBeFencing) {
 }
 
 TEST_F(Predicted, PictureAndJsonMarkEachSinglePoint) {
+  // In the picture for wide pages, and in the one for narrow ones.
   const auto marked = [this] {
     const std::string html = render(assessed(), {Format::html});
-    return (html.size() - replace_all(html, "<rect class=\"single\"", "").size()) / 20;
+    const std::size_t narrow = html.find("<svg class=\"narrow\"");
+    return pluck(Argv{html.substr(0, narrow), html.substr(narrow)}, [](const std::string& part) {
+      return (part.size() - replace_all(part, "<rect class=\"single\"", "").size()) / 20;
+    });
   };
-  EXPECT_EQ(marked(), 2U);
+  EXPECT_THAT(marked(), testing::ElementsAre(2U, 2U));
   const auto json = nlohmann::json::parse(render_json(assessed()));
   EXPECT_EQ(json["single_points_of_failure"][1]["basis"], "predicted");
   EXPECT_EQ(json["single_points_of_failure"][1]["run"], nullptr);
   EXPECT_EQ(json["nodes"][2]["outage"]["until"], "node-back");
   add_manager();
-  EXPECT_EQ(marked(), 1U);
+  EXPECT_THAT(marked(), testing::ElementsAre(1U, 1U));
 }
 
 }  // namespace
