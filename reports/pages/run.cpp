@@ -162,7 +162,7 @@ Section limits(const RunReport& report) {
            Paragraph{Msg::quoted_as_said, Weight::small}}};
 }
 
-Section about(const RunReport& report) {
+Section about(const RunReport& report, const View& view) {
   Facts facts{{{Msg::fact_run, report.run_id},
                {Msg::fact_cluster, report.cluster},
                {Msg::fact_scenario, report.scenario},
@@ -171,9 +171,12 @@ Section about(const RunReport& report) {
                {Msg::fact_length, DurationValue{report.duration_s * 1000}}}};
   if (!report.has_many_faults())
     for (const FaultResult& fault : report.faults) {
+      // Most faults describe themselves only in English.
+      const bool is_said = !fault.intended.empty() && (view.language != Language::german ||
+                                                       fault.intended.id != Msg::name_only);
       facts.facts.emplace_back(
-          Msg::col_fault, fault.intended.empty() ? Text(Msg::proof_fault, {fault.fault, fault.node})
-                                                 : fault.intended);
+          Msg::col_fault,
+          is_said ? fault.intended : Text(Msg::proof_fault, {fault.fault, fault.node}));
       const Text problem = fault.problem;
       facts.facts.emplace_back(Msg::fact_effect, fault.outcome == FaultOutcome::skipped
                                                      ? Text(Msg::fact_skipped, {inner(problem)})
@@ -246,8 +249,9 @@ Document page_of(const RunReport& report, const View& view) {
         {{}, {Paragraph{report.is_rehearsal() ? Msg::reh_limits : Msg::class_caveat}}});
     return page;
   }
-  for (const auto section : {faults, class_section, probes, limits, about})
+  for (const auto section : {faults, class_section, probes, limits})
     page.sections.push_back(section(report));
+  page.sections.push_back(about(report, view));
   if (report.twin)
     page.sections.insert(page.sections.begin(), twin_section(*report.twin, report.versions));
   page.footer = Msg::page_footer;

@@ -141,6 +141,18 @@ inline std::string own_text(const std::string& report) {
   return text;
 }
 
+// The surroundings of each small word that no German sentence has.
+inline std::vector<std::string> english_passages(const std::string& report) {
+  static const std::regex kWord(
+      R"((^|\s)(the|is|are|of|and|not|no|from|with|by|at|to|for|has|its|loses|users)\s)");
+  constexpr std::ptrdiff_t kAround = 40;
+  const std::string text = shown_text(report);
+  std::vector<std::string> found;
+  for (std::sregex_iterator it(text.begin(), text.end(), kWord), end; it != end; ++it)
+    found.push_back(text.substr(std::max(it->position(), kAround) - kAround, 2 * kAround));
+  return found;
+}
+
 // Words of letters alone that no name explains.
 inline std::vector<std::string> unmarked_words(const std::string& report) {
   const std::string text = own_text(report);

@@ -36,7 +36,7 @@ MESSAGE(assess_run, "run", "Lauf")
 MESSAGE(assess_needed_for, "needed for {0}", "nötig für {0}")
 MESSAGE(assess_and_met, "observations that meet it: {0}", "Beobachtungen, die sie erfüllen: {0}")
 
-MESSAGE(assess_single_points, "Single points of failure", "Einzelne Schwachstellen (Single Points of Failure)")
+MESSAGE(assess_single_points, "Single points of failure", "Einzelne Schwachstellen")
 MESSAGE(assess_no_single_points, "None found.", "Keine beobachtet.")
 MESSAGE(assess_no_single_points_yet, "Unknown. No run has shown one, but {0} {0|fault has|faults have} not been tested.", "Unbekannt. Kein Lauf hat einen gezeigt, aber {0} {0|Störung ist|Störungen sind} nicht geprüft.")
 MESSAGE(assess_single_points_unsought, "Unknown. No run has shown one, but the nodes were not read. `ernstfall assess --cluster FILE` looks for them.", "Unbekannt. Kein Lauf hat einen gezeigt, aber die Knoten wurden nicht gelesen. `ernstfall assess --cluster DATEI` sucht danach.")

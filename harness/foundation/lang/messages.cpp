@@ -36,7 +36,8 @@ std::string phrase_in(Language language, const Phrase& phrase) {
 }
 
 std::string value_in(Language language, const TextValue& value) {
-  if (const auto* name = std::get_if<std::string>(&value)) return *name;
+  if (const auto* name = std::get_if<std::string>(&value))
+    return language == Language::german ? quoted_in_german(*name) : *name;
   if (const auto* time = std::get_if<DurationValue>(&value)) return duration_in(language, time->ms);
   if (const auto* outage = std::get_if<OutageValue>(&value)) return outage_in(language, *outage);
   if (const auto* count = std::get_if<CountValue>(&value)) return count_in(language, count->count);

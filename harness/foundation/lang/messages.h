@@ -38,6 +38,8 @@ std::string outage_in(Language language, const OutageValue& outage);
 // The message that a stored English sentence stands for; anything else is quoted as it is. Only for old
 // runs, and to translate what is merely shown.
 Text recorded(const std::string& english);
+// A verbatim value, with those of its clauses translated that are ours (quoted.inc).
+std::string quoted_in_german(const std::string& english);
 // The title of a shipped scenario in every language; an owner's own title stays as it is.
 Text scenario_title(const std::string& english);
 

@@ -1,5 +1,7 @@
 // recorded: recognizes the English sentences that runs stored before they stored ids (stored.h),
-// and the titles of shipped scenarios.
+// the titles of shipped scenarios, and the clauses that nodes and probes record in English only.
+#include <fmt/args.h>
+
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -58,6 +60,10 @@ constexpr std::pair<Msg, std::string_view> kOldSentences[]{
     {Msg::rec_no_node_in_time, "no node answered in time"},
 };
 
+constexpr std::pair<std::string_view, std::string_view> kQuotedClauses[]{
+#include "harness/foundation/lang/quoted.inc"
+};
+
 // "1 min 41.2 s": digits, marks and the units of times and sizes.
 TextValue figure_or_name(const std::string& text) {
   std::string letters;
@@ -111,7 +117,33 @@ TextValue said_again(const std::string& value) {
   return figure_or_name(value);
 }
 
+std::optional<std::string> clause_in_german(const std::string& english) {
+  for (const auto& [clause, german] : kQuotedClauses) {
+    const auto values = match(clause, english);
+    if (!values) continue;
+    fmt::dynamic_format_arg_store<fmt::format_context> arguments;
+    for (const std::string& value : *values)
+      arguments.push_back(say(Language::german, Text(Msg::name_only, {figure_or_name(value)})));
+    return fmt::vformat(german, arguments);
+  }
+  return std::nullopt;
+}
+
 }  // namespace
+
+std::string quoted_in_german(const std::string& english) {
+  // Each part costs a level of recursion, and nothing that we record ourselves is longer.
+  constexpr std::size_t kMostBytes = 1000;
+  if (english.size() > kMostBytes) return english;
+  std::size_t joint = english.find("; ");
+  if (joint == std::string::npos) {
+    if (auto german = clause_in_german(english)) return std::move(*german);
+    joint = english.find(": ");
+  }
+  if (joint == std::string::npos) return english;
+  return quoted_in_german(english.substr(0, joint)) + english.substr(joint, 2) +
+         quoted_in_german(english.substr(joint + 2));
+}
 
 Text scenario_title(const std::string& english) {
   const auto is_node = [](const std::string& name) { return name.find(' ') == std::string::npos; };

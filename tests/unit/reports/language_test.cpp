@@ -5,6 +5,7 @@
 #include <regex>
 #include <set>
 
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
 #include "reports/render.h"
@@ -172,6 +173,34 @@ TEST(Messages, FitsEightyColumnsInGermanToo) {
   for (const auto& [name, run] : mocks::runs_of_every_kind())
     for (const std::string& line : split(run_reports(run, Language::german)[0], '\n'))
       EXPECT_LE(display_width(line), 80U) << name << line;
+}
+
+TEST(Recorded, OurOwnClausesAreTranslatedAmongForeignOnes) {
+  const Text said("df: 0 bytes available; dd: I/O error; SSH: no connection within 2.0 s");
+  EXPECT_EQ(say(Language::german, said),
+            "df: 0 Bytes frei; dd: I/O error; SSH: keine Verbindung binnen 2,0\u00a0s");
+  EXPECT_EQ(say(Language::german, Text("{0} {x} is gone")), "{0} {x} ist entfernt");
+}
+
+// A line that ends with such a sentence gives it to the harness, and not to a file or a pipe.
+TEST(Recorded, EveryProofOfAFaultHasItsGerman) {
+  const std::regex proof(R"re(\bsay "(.*?)"(; (exit|return) 0; (fi|\})| ;;)?$)re");
+  const std::regex value(R"(\$\(\(.*?\)\)+|\$\(.*?\)|\$\{.*?\}|\$\w+)");
+  std::size_t proofs = 0;
+  for (const auto& file : std::filesystem::recursive_directory_iterator("harness/execution/faults"))
+    for (const std::string& line :
+         file.path().extension() == ".sh" ? split(read_file(file).value(), '\n') : Argv()) {
+      std::smatch found;
+      if (!std::regex_search(line, found, proof)) continue;
+      const std::string said =
+          std::regex_replace(replace_all(found.str(1), "$unit ", "a.service "), value, "7");
+      // What a fault tells before it begins is only printed, and a quote begins another argument.
+      if (said.starts_with("price ") || said.starts_with("keeps-") || contains(said, '"')) continue;
+      ++proofs;
+      EXPECT_THAT(mocks::english_passages(say(Language::german, Text(said))), testing::IsEmpty())
+          << file;
+    }
+  EXPECT_GT(proofs, 70U);
 }
 
 TEST(Recorded, KnownSentencesAreSaidInGermanAndAllElseIsQuoted) {

@@ -62,7 +62,9 @@ void add_faults(const RunFacts& facts, Lanes& lanes) {
                 Severity::good);
   }
   for (const OperatorFacts& step : facts.operator_steps) {
-    const Text name(Msg::proof_fault, {step.step, step.node});
+    const Text name = step.step.ends_with(" " + step.node)
+                          ? Text(step.step)
+                          : Text(Msg::proof_fault, {step.step, step.node});
     lanes.add(step.begin, kOperatorLane,
               step.restore ? Text(Msg::mark_restore, {inner(name)}) : name, Severity::info);
     if (step.end && step.failed)
