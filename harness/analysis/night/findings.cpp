@@ -7,42 +7,8 @@
 
 namespace ernstfall {
 
-namespace night_findings {
-namespace {
-
-std::string key_of(const std::string& subject) {
-  return sha256_hex(subject).substr(0, 8);
-}
-
-// Releases up to 1.3.0 told findings apart by their words without digits.
-std::string key_of_old_release(const Text& what) {
-  Argv words = words_of(what.english());
-  std::erase_if(words, [](const std::string& word) {
-    return word.find_first_of("0123456789") != std::string::npos;
-  });
-  return key_of(join(words, " "));
-}
-
-// Each finding of such a release stands for one of today, which takes it from the list.
-bool was_known_to_old_release(const NightFinding& one, const LintPlace& place,
-                              std::vector<NightFinding>& old) {
-  const auto same = std::ranges::find_if(old, [&](const NightFinding& known) {
-    return known.rule == one.rule && known.node == one.node &&
-           (place.subject ? key_of_old_release(known.what) == key_of_old_release(one.what)
-                          : known.what == one.what);
-  });
-  if (same == old.end()) return false;
-  old.erase(same);
-  return true;
-}
-
-}  // namespace
-}  // namespace night_findings
-
 News NightFinding::news() const {
-  return {News::About::finding,
-          fmt::format("{}:{}:{}", rule, node,
-                      key.empty() ? night_findings::key_of_old_release(what) : key)};
+  return {News::About::finding, fmt::format("{}:{}:{}", rule, node, key)};
 }
 
 void carry_findings(NightReport& night, const NightReport& before) {
@@ -69,8 +35,6 @@ void blame(NightReport& night, NotRun reason, const NightReport& before) {
 
 void take_findings(NightReport& night, const LintReport& report) {
   const std::vector<NightFinding> known = std::exchange(night.findings, {});
-  std::vector<NightFinding> old = known;
-  std::erase_if(old, [](const NightFinding& one) { return !one.key.empty(); });
   night.was_checked = true;
   for (const LintOutcome& outcome : report.outcomes) {
     const LintRule& rule = *outcome.rule;
@@ -79,15 +43,13 @@ void take_findings(NightReport& night, const LintReport& report) {
     for (const LintPlace& place : outcome.found) {
       NightFinding one{std::string(rule.id), place.node, rule.severity == LintSeverity::error,
                        with_note(rule.title, place.what)};
-      one.key = night_findings::key_of("about " + place.subject.value_or(place.what.english()));
-      one.is_new = !contains(known, &NightFinding::news, one.news()) &&
-                   !night_findings::was_known_to_old_release(one, place, old);
+      one.key = sha256_hex("about " + place.subject.value_or(place.what.english())).substr(0, 8);
+      one.is_new = !contains(known, &NightFinding::news, one.news());
       night.findings.push_back(std::move(one));
     }
   }
   for (const NightFinding& one : known)
     if (contains(night.unknown_rules, one.rule) &&
-        (!one.key.empty() || contains(old, &NightFinding::what, one.what)) &&
         !contains(night.findings, &NightFinding::news, one.news()))
       night.findings.push_back(one);
 }

@@ -10,17 +10,9 @@ namespace {
 
 using NightEvent = NotifyConfig::Event;
 
-// A finding that an older release has told has another key now, and is still known.
-std::vector<News> known_before(const std::string& name, const NightReport& night,
-                               const NightReport* before) {
+std::vector<News> known_before(const std::string& name, const NightReport* before) {
   if (before == nullptr || !before->told.contains(name)) return {};
-  std::vector<News> known = before->told.at(name);
-  for (NightFinding one : night.findings) {
-    const News news = one.news();
-    one.key.clear();
-    if (!one.is_new && contains(known, one.news())) add_once(known, news);
-  }
-  return known;
+  return before->told.at(name);
 }
 
 // News holds until a night has seen the opposite.
@@ -77,7 +69,7 @@ bool is_told(const NotifyConfig& who, const std::string& name, const NightReport
   if (!event) return false;
   if (is_week_over(who, name, night)) return true;
   if (must_repeat(night) && (wants(*event) || wants(NightEvent::bad))) return true;
-  const std::vector<News> known = known_before(name, night, before);
+  const std::vector<News> known = known_before(name, before);
   const bool waits_for_all_clear = contains(known, &News::about, News::About::users);
   if (night.users && night.users->are_served() && waits_for_all_clear) return true;
   const bool changed = before != nullptr && bad_news(*before) != bad_news(night);
@@ -92,7 +84,7 @@ bool is_told(const NotifyConfig& who, const std::string& name, const NightReport
 std::vector<News> known_after(const std::string& name, const NightReport& night,
                               const NightReport* before, bool told) {
   std::vector<News> known;
-  for (const News& news : known_before(name, night, before))
+  for (const News& news : known_before(name, before))
     if (still_holds(news, night)) known.push_back(news);
   if (told)
     for (const News& news : bad_news(night)) add_once(known, news);

@@ -242,8 +242,4 @@ std::optional<UsersState> users_named_in(const Text& text) {
   return std::nullopt;
 }
 
-bool hides_the_service(const Text& text) {
-  return users_named_in(text).value_or(UsersState()).is_hidden();
-}
-
 }  // namespace ernstfall

@@ -81,6 +81,5 @@ UsersState users_because(UsersReason reason, std::vector<TextValue> seen = {});
 
 // The reverse, for an error or a stored text that quotes a `why`. None: it says nothing of users.
 std::optional<UsersState> users_named_in(const Text& text);
-bool hides_the_service(const Text& text);  // by UsersState::is_hidden()
 
 }  // namespace ernstfall

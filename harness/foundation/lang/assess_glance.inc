@@ -21,7 +21,6 @@ MESSAGE(glance_node, "if this node is lost", "fällt dieser Knoten aus")
 MESSAGE(glance_single_point, "single point of failure", "einzelne Schwachstelle")
 
 MESSAGE(cost_not_at_all, "not at all", "gar nicht")
-MESSAGE(cost_about, "for about {0}", "etwa {0} lang")
 MESSAGE(cost_person, "until a person acts", "bis jemand eingreift")
 MESSAGE(cost_person_and, "until a person acts, and about {0} more", "bis jemand eingreift, und etwa {0} länger")
 MESSAGE(cost_manager_and, "for about {0}, plus the time that {1} needs", "etwa {0} lang, dazu die Zeit, die {1} braucht")
