@@ -53,6 +53,7 @@ Document page_of(const NightReport& night, const View& view);
 Document page_of(const RunReport& report, const View& view);
 Document page_of(const SuiteReport& report, const View& view);
 Document page_of(const ClusterStatus& status, const View& view);
+Document first_screen_of(const ClusterStatus& status, const View& view);
 Document page_of(const StatusOfAll& all, const View& view);
 Document page_of(const RunsReport& report, const View& view);
 

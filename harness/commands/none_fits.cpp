@@ -62,10 +62,16 @@ Status check_accepted_scenarios(const Cluster& cluster, const std::string& scena
   std::vector<std::string> known;
   for (const fs::path& folder : {scenario_folder(cluster, scenarios), data_folder() / "scenarios"})
     for (const fs::path& file : yaml_files(folder)) known.push_back(file.stem().string());
+  const auto check = [&known](const std::string& name, const std::string& place) -> Status {
+    if (contains(known, name)) return {};
+    return fail_at(Errc::usage, place, "accept: there is no scenario \"{}\"{}", name,
+                   yaml::suggestion(name, known));
+  };
   for (const AcceptedOutcome& accepted : cluster.accepted)
-    if (!contains(known, accepted.scenario))
-      return fail_at(Errc::usage, accepted.place, "accept: there is no scenario \"{}\"{}",
-                     accepted.scenario, yaml::suggestion(accepted.scenario, known));
+    ERNSTFALL_CHECK(check(accepted.scenario, accepted.place));
+  for (const AcceptedRisk& risk : cluster.accepted_risks)
+    if (const Argv parts = split(risk.subject, ':'); parts.size() > 1 && parts.front() != "node")
+      ERNSTFALL_CHECK(check(parts.back(), risk.place));
   return {};
 }
 

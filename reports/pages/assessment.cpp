@@ -140,10 +140,9 @@ class AssessmentPage {
                    clauses(survey ? Text(Msg::glance_checked, {UtcValue{survey->utc}}) : Text(),
                            a_.has_faults() ? runs_text(a_) : Msg::glance_no_faults)}};
     page.finding = class_finding(a_);
-    if (!a_.risks.empty()) {
+    if (!a_.risks.empty())
       page.finding.meaning = sentences(page.finding.meaning, a_.risks.front().what);
-      if (page.finding.tone == Tone::good) page.finding.tone = Tone::between;
-    }
+    page.finding.tone = tone_beside(a_.risks, page.finding.tone);
     page.sections = {glance_section(a_, view_)};
     if (view_.one_screen) return page;
     page.sections.push_back(sources_section(a_, view_));

@@ -77,10 +77,10 @@ Document page_of(const GateReport& gate, const View& view) {
   page.title = {Msg::gate_title, {gate.cluster}};
   page.finding = {tone_of(gate.outcome), named(kGateVerdicts, gate.outcome).words, gate.why};
   add_caveats(page.finding, gate.caveats);
-  if (!gate.risks.empty() && gate.risks.front().weight >= RiskWeight::no_alert &&
-      gate.outcome != Verdict::fail) {
-    page.finding.meaning = sentences({gate.why, Msg::risk_remains, gate.risks.front().what});
-    if (page.finding.tone == Tone::good) page.finding.tone = Tone::between;
+  if (const Risks serious = where(gate.risks, &Risk::is_serious);
+      !serious.empty() && gate.outcome != Verdict::fail) {
+    page.finding.meaning = sentences({gate.why, Msg::risk_remains, serious.front().what});
+    page.finding.tone = tone_beside(serious, page.finding.tone);
   }
   if (gate.check.verdict() == LintOutcome::State::passed) page.sections.clear();
   page.sections.push_back(open_points(gate));

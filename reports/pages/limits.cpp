@@ -50,13 +50,6 @@ Text level_words(const Limit& row, const std::optional<double>& value) {
                                                              : amount;
 }
 
-Text used_text(const Limit& row) {
-  const auto used = row.used_share();
-  return used ? FigureValue{fmt::format("{}{:.0f} %", row.is_bound ? "≤ " : "",
-                                        std::floor(*used * 100))}
-              : Text();
-}
-
 Text works_with_text(const Limit& row) {
   const bool names_limit = row.limit.value_or(0) > 0;
   Text today;
@@ -110,7 +103,9 @@ Finding limits_finding(const LimitsReport& report) {
       {inner(first.name()), first.node,
        inner(with_note({Msg::lim_share_used, {inner(used_text(first))}}, days_left_text(first))),
        known, CountValue{report.limits.size()}});
-  const Risks risks = risks_of_limits(report.limits, report.read_utc);
+  const Risks risks = sort_risks({risks_of_limits(report.limits, report.read_utc)},
+                                 report.accepted_risks, report.read_utc)
+                          .standing;
   const Risk* const alerts = find_by(risks, &Risk::weight, RiskWeight::no_alert);
   if (first.is_short())
     return {Tone::bad,
@@ -226,18 +221,16 @@ Section limits_table(const LimitsReport& report) {
 Text alerts_summary(const LimitsReport& report) {
   const CountValue judged =
       limits_that(report, [](const Limit& row) { return row.alerts.has_value(); });
-  const CountValue late = limits_that(report, &Limit::has_late_alert);
+  const Text late = late_alerts_text(report.limits);
   const CountValue unknown = limits_that(report, [](const Limit& row) {
     return !row.alerts && row.limit && !row.is_bound && !metrics_of(row.resource).empty();
   });
-  Text summary;
-  if (late.count > 0)
-    summary = {Msg::lim_some_late, {late, judged}};
-  else if (judged.count > 0)
+  Text summary = late;
+  if (late.empty() && judged.count > 0)
     summary = {unknown.count == 0 ? Msg::lim_all_in_time : Msg::lim_some_in_time, {judged}};
   if (unknown.count > 0 && (judged.count > 0 || !report.rules.empty()))
     summary = sentences(summary, {Msg::lim_some_unknown, {unknown}});
-  if (report.rules.empty() || late.count + unknown.count == 0) return summary;
+  if (report.rules.empty() || (late.empty() && unknown.count == 0)) return summary;
   return sentences(summary,
                    {Msg::lim_rules_written,
                     {report.rules_file(), report.rules_test_file(), report.grafana_rules_file()}});
@@ -288,6 +281,13 @@ Section what_is_missing(const LimitsReport& report) {
 }
 
 }  // namespace
+
+Text used_text(const Limit& row) {
+  const auto used = row.used_share();
+  return used ? FigureValue{fmt::format("{}{:.0f} %", row.is_bound ? "≤ " : "",
+                                        std::floor(*used * 100))}
+              : Text();
+}
 
 Table headroom_table(const std::vector<Limit>& limits) {
   Table table{{},

@@ -8,5 +8,6 @@ namespace ernstfall {
 
 // The first few of `limits`, which has the tightest first, and all that are short.
 Table headroom_table(const std::vector<Limit>& limits);
+Text used_text(const Limit& row);  // "≤ 12 %"; empty if it is not known
 
 }  // namespace ernstfall

@@ -149,7 +149,7 @@ std::vector<Text> lines_of(const NightReport& night) {
   add(night_users_evidence(night));
   // Bad news of long standing must not push tonight's out of a short message.
   const bool leads = night.outcome <= NightOutcome::idle && !night.are_users_harmed() &&
-                     !night.risks.empty() && night.risks.front().weight >= RiskWeight::no_alert;
+                     !night.risks.empty() && night.risks.front().is_serious();
   if (leads) add(night.risks.front().what);
   add(night_headline(night));
   add(night_ended_text(night));

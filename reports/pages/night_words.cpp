@@ -203,12 +203,10 @@ Finding night_finding(const NightReport& night) {
   if (night.risks.empty() || night.ended_utc.empty() || night.outcome == NightOutcome::dirty)
     return finding;
   const Risk& worst = night.risks.front();
-  const bool is_serious = worst.weight >= RiskWeight::no_alert;
-  finding.meaning =
-      is_serious ? sentences(worst.what, finding.meaning) : sentences(finding.meaning, worst.what);
-  if (finding.tone != Tone::good) return finding;
-  finding.tone = Tone::between;
-  if (is_serious) finding.word = Msg::risk_word;
+  finding.meaning = worst.is_serious() ? sentences(worst.what, finding.meaning)
+                                       : sentences(finding.meaning, worst.what);
+  if (finding.tone == Tone::good && worst.is_serious()) finding.word = Msg::risk_word;
+  finding.tone = tone_beside(night.risks, finding.tone);
   return finding;
 }
 

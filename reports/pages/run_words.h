@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "harness/analysis/risks/risk.h"
 #include "harness/analysis/run/run_report.h"
 #include "harness/foundation/lang/text.h"
 #include "reports/render.h"
@@ -12,6 +13,10 @@ namespace ernstfall {
 
 Tone tone_of(RunVerdict verdict);
 Tone tone_of(Verdict verdict);  // of a check
+// No headline is green while a risk stands.
+inline Tone tone_beside(const Risks& risks, Tone tone) {
+  return tone == Tone::good && !risks.empty() ? Tone::between : tone;
+}
 
 Text class_meaning(ClusterClass value);      // for a whole cluster
 std::string class_word(ClusterClass value);  // "BACKUP-LIKE": a name, the same in every language

@@ -16,11 +16,10 @@ namespace {
 constexpr std::size_t kLeadingRisks = 3;
 constexpr std::size_t kMostLeftOut = 40;
 
-// A good class is not green while a risk stands.
 Finding finding_of(const ClusterStatus& status) {
   Finding finding{Tone::unclear, class_word(ClusterClass::unknown), Msg::status_no_class};
   if (status.assessment) finding = class_finding(*status.assessment);
-  if (finding.tone == Tone::good && !status.risks.empty()) finding.tone = Tone::between;
+  finding.tone = tone_beside(status.risks, finding.tone);
   return finding;
 }
 
@@ -33,7 +32,7 @@ Text age_text(const std::string& seen_utc, const std::string& now_utc) {
 }
 
 Link link_to_limits(const ClusterStatus& status, const View& view) {
-  const auto page = status.runs_folder / ("limits-" + status.trend.cluster + ".html");
+  const auto page = status.runs_folder / (limits_file_stem(status.trend.cluster) + ".html");
   return {relative_link(page, view.folder), Msg::status_all_limits};
 }
 
@@ -52,16 +51,16 @@ Cell risk_cell(const Risk& risk, const ClusterStatus& status, const View& view) 
 Paragraph tightest_limit(const LastSeen& seen) {
   if (seen.limits.empty() || !seen.limits.front().used_share()) return {Msg::status_no_limits};
   const Limit& first = seen.limits.front();
-  const FigureValue share{fmt::format("{:.0f} %", std::floor(*first.used_share() * 100))};
-  return {{Msg::status_runs_out_first, {inner(first.name()), first.node, share}}};
+  return {{Msg::status_runs_out_first, {inner(first.name()), first.node, inner(used_text(first))}}};
 }
 
 Section worst_risks(const ClusterStatus& status, const View& view) {
   Items list{{}, {}, true};
   for (const Risk& risk : status.risks)
     if (list.items.size() < kLeadingRisks) list.items.push_back(risk_cell(risk, status, view));
+  const Msg none = status.accepted_risks.empty() ? Msg::status_no_risks : Msg::status_only_accepted;
   return {Msg::status_worst_risks,
-          {std::move(list), Paragraph{status.risks.empty() ? Msg::status_no_risks : Text()},
+          {std::move(list), Paragraph{status.risks.empty() ? none : Text()},
            tightest_limit(status.seen)}};
 }
 
@@ -69,16 +68,28 @@ Section further_risks(const ClusterStatus& status, const View& view) {
   Items list;
   for (std::size_t i = kLeadingRisks; i < status.risks.size(); ++i)
     list.items.push_back(risk_cell(status.risks[i], status, view));
+  const Argv names = pluck(where(status.risks, &Risk::can_be_accepted), &Risk::subject);
   return {Msg::status_more_risks,
           {std::move(list),
-           Paragraph{status.seen.checked_utc.empty() ? Msg::status_never_checked : Text()}}};
+           Paragraph{status.seen.checked_utc.empty() ? Msg::status_never_checked : Text()},
+           Paragraph{names.empty() ? Text() : Text(Msg::status_how_to_accept, {join(names, ", ")}),
+                     Weight::small}}};
+}
+
+Section accepted_risks(const ClusterStatus& status, const View& view) {
+  Items list;
+  for (const Risk& risk : status.accepted_risks)
+    list.items.push_back(risk_cell(risk, status, view));
+  return {Msg::status_accepted_risks, {std::move(list)}};
 }
 
 Section cluster_picture(const ClusterStatus& status, const View& view) {
   if (!status.assessment) return {};
   Argv single;
   for (const NodeCost& cost : status.assessment->nodes)
-    if (cost.time.is_single_point() || contains(status.risks, &Risk::subject, "node:" + cost.node))
+    if (const std::string subject = node_subject(cost.node);
+        cost.time.is_single_point() || contains(status.risks, &Risk::subject, subject) ||
+        contains(status.accepted_risks, &Risk::subject, subject))
       single.push_back(cost.node);
   return {{}, {nodes_picture(*status.assessment, single, view)}};
 }
@@ -140,33 +151,9 @@ Section left_out_section(const Overview& overview) {
   return {Msg::overview_left_out, {std::move(runs)}};
 }
 
-}  // namespace
-}  // namespace status_page
-
-Link link_to_run(const std::filesystem::path& folder, Text label, const View& view) {
-  return run_link(folder, !file_stamp(folder / "report.html").empty(), std::move(label), view);
-}
-
-Document page_of(const ClusterStatus& status, const View& view) {
-  using namespace status_page;
-  Document page;
-  page.title = {Msg::status_title, {status.trend.cluster}};
-  page.about = {{{}, time_text(status.trend.now_utc)}};
-  page.finding = finding_of(status);
-  page.sections = {worst_risks(status, view), faults_section(status, view),
-                   cluster_picture(status, view), further_risks(status, view),
-                   thresholds(status, view)};
-  std::ranges::move(trend_sections(status.trend, view), std::back_inserter(page.sections));
-  page.sections.push_back(last_night_and_gate(status, view));
-  page.footer = Msg::trend_footer;
-  page.is_dense = true;
-  return page;
-}
-
 // The cluster with the worst risk comes first.
-Document page_of(const StatusOfAll& all, const View& view) {
-  if (all.clusters.size() == 1) return page_of(all.clusters.front(), view);
-  auto clusters = pluck(all.clusters, [](const ClusterStatus& one) { return &one; });
+Document page_of_several(const std::vector<ClusterStatus>& all, const View& view) {
+  auto clusters = pluck(all, [](const ClusterStatus& one) { return &one; });
   std::ranges::stable_sort(clusters, std::greater(), [](const ClusterStatus* one) {
     return one->risks.empty() ? std::nullopt : std::optional(one->risks.front().weight);
   });
@@ -178,6 +165,46 @@ Document page_of(const StatusOfAll& all, const View& view) {
     page.sections.push_back({own.title, {}, own.finding, "cluster-" + status->trend.cluster});
     std::ranges::move(own.sections, std::back_inserter(page.sections));
   }
+  return page;
+}
+
+}  // namespace
+}  // namespace status_page
+
+Link link_to_run(const std::filesystem::path& folder, Text label, const View& view) {
+  return run_link(folder, !file_stamp(folder / "report.html").empty(), std::move(label), view);
+}
+
+Document first_screen_of(const ClusterStatus& status, const View& view) {
+  Document page;
+  page.title = {Msg::status_title, {status.trend.cluster}};
+  page.about = {{{}, time_text(status.trend.now_utc)}};
+  page.finding = status_page::finding_of(status);
+  page.sections = {status_page::worst_risks(status, view), faults_section(status, view),
+                   status_page::cluster_picture(status, view)};
+  return page;
+}
+
+Document page_of(const ClusterStatus& status, const View& view) {
+  using namespace status_page;
+  Document page = first_screen_of(status, view);
+  page.sections.insert(
+      page.sections.end(),
+      {further_risks(status, view), accepted_risks(status, view), thresholds(status, view)});
+  std::ranges::move(trend_sections(status.trend, view), std::back_inserter(page.sections));
+  page.sections.push_back(last_night_and_gate(status, view));
+  page.footer = Msg::trend_footer;
+  page.is_dense = true;
+  return page;
+}
+
+Document page_of(const StatusOfAll& all, const View& view) {
+  Document page = all.clusters.size() == 1 ? page_of(all.clusters.front(), view)
+                                           : status_page::page_of_several(all.clusters, view);
+  Items copies;
+  for (const ClusterStatus& copy : all.staging_copies)
+    copies.items.emplace_back(Link{own_page_of(copy.trend.cluster), copy.trend.cluster});
+  page.sections.push_back({Msg::status_staging_copies, {std::move(copies)}});
   return page;
 }
 

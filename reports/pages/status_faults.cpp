@@ -24,7 +24,11 @@ Text spoken(double ms) {
 Text spoken(const OutageValue& outage) {
   if (!outage.lower_ms) return Msg::unknown;
   if (!outage.upper_ms) return {Msg::at_least, {inner(spoken(*outage.lower_ms))}};
-  return spoken(*outage.upper_ms);
+  // A slow service is asked seldom, so one figure can claim more than was seen.
+  if (*outage.upper_ms <= std::max(*outage.lower_ms * 1.25, *outage.lower_ms + 3000))
+    return spoken(*outage.upper_ms);
+  if (*outage.lower_ms < 1000) return {Msg::overview_up_to, {inner(spoken(*outage.upper_ms))}};
+  return {Msg::from_to, {inner(spoken(*outage.lower_ms)), inner(spoken(*outage.upper_ms))}};
 }
 
 Cell lasting_outage_cell(const RunRow& run) {
@@ -52,7 +56,10 @@ Cell recovery_cell(const RunRow& run) {
     const std::optional<double>& ms = run.rehearsal->predicted_outage_ms;
     return ms ? with_notes(spoken(*ms), {Msg::status_predicted}) : Cell(Text(Msg::unknown));
   }
-  if (!run.counts) return Text(Msg::unknown);
+  // A run without a verdict cannot rule an outage out, but one that it saw has happened.
+  if (!run.counts)
+    return run.outage.observed ? with_notes(spoken(run.outage), {Msg::status_no_verdict})
+                               : Cell(Text(Msg::unknown));
   const bool hit_only_uploads =
       run.outage.observed && !run.longer_outage && run.longest.affected == Affected::uploads;
   return with_notes(
@@ -72,6 +79,13 @@ Cell lost_cell(const RunRow& run) {
   const bool is_on_copy = run.rehearsal || run.loss_seen == LossSeen::on_copy;
   return with_notes({count, lost > 0 ? Tone::bad : Tone::none},
                     {is_on_copy ? Msg::loss_on_copy : Text()});
+}
+
+// A copy that does not start has lost no upload that could be counted, which is no good news.
+Text failed_starts(const RunRow& run) {
+  const CutTally cuts = run.cuts ? run.cuts->own : CutTally();
+  if (cuts.does_not_start == 0) return {};
+  return {Msg::risk_no_start, {CountValue{cuts.does_not_start}, CountValue{cuts.known()}}};
 }
 
 Cell copies_cell(const RunRow& run) {
@@ -121,8 +135,9 @@ Section faults_section(const ClusterStatus& status, const View& view) {
                {Msg::status_col_measured, true}}};
   table.is_main = true;
   for (const auto& [run, is_outdated] : status.faults)
-    table.rows.push_back({name_cell(*run, view), recovery_cell(*run), lost_cell(*run),
-                          copies_cell(*run), status_faults::outcome_cell(*run),
+    table.rows.push_back({name_cell(*run, view), recovery_cell(*run),
+                          with_notes(lost_cell(*run), {failed_starts(*run)}), copies_cell(*run),
+                          status_faults::outcome_cell(*run),
                           with_notes(split(run->started_utc, 'T').front(),
                                      {is_outdated ? Msg::status_outdated : Text()})});
   return {Msg::status_faults, {std::move(table)}};

@@ -47,19 +47,14 @@ Cell trend_cell(const TrendScenario& row) {
   return Text(Msg::trend_too_few, {CountValue{row.measured}, CountValue{kChartBegins}});
 }
 
-// With the time for which the test held the fault.
-OutageValue whole_outage(const OutageValue& outage) {
-  return {outage.lower_ms, outage.upper_ms, outage.observed};
-}
-
 Text shift_text(const std::string& scenario, const TrendShift& shift) {
   if (shift.of == TrendOf::latency)
     return {shift.longer ? Msg::trend_slower_answers : Msg::trend_faster_answers,
             {scenario, UtcValue{shift.since_utc}, DurationValue{*shift.after.upper_ms},
              DurationValue{*shift.before.upper_ms}, UtcValue{shift.noticed_utc}}};
   return {shift.longer ? Msg::trend_longer : Msg::trend_shorter,
-          {scenario, UtcValue{shift.since_utc}, whole_outage(shift.after),
-           whole_outage(shift.before), UtcValue{shift.noticed_utc}}};
+          {scenario, UtcValue{shift.since_utc}, shift.after.whole(), shift.before.whole(),
+           UtcValue{shift.noticed_utc}}};
 }
 
 constexpr std::size_t kMostBars = 120;
@@ -76,7 +71,7 @@ Section standing(const TrendReport& trend) {
   for (const TrendScenario& row : trend.scenarios) {
     const RunSummary& shown = row.proof ? *row.proof : row.runs.back();
     table.rows.push_back({row.scenario, proof_cell(row), time_text(row.since_utc),
-                          whole_outage(shown.outage), latency_text(shown), trend_cell(row)});
+                          shown.outage.whole(), latency_text(shown), trend_cell(row)});
   }
   return {Msg::status_over_time, {std::move(table)}};
 }

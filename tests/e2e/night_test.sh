@@ -85,6 +85,14 @@ check "and is good" test $status -eq 0
 check "but the owner hears what a power cut would lose" heard 'A power cut would lose uploads' 1
 check "which leads the night's page" grep -q '^# .*AT RISK' "$night/night.md"
 check "and the status page" grep -q '^1[.] A power cut would lose' "$runs/index.md"
+cat "$work/cluster.yaml" - >"$work/accepting.yaml" <<'END'
+accept_risks:
+  - {risk: power-cut, reason: we have a battery, until: 2099-01-01}
+END
+"${in_lab[@]}" "$program" check --cluster "$work/accepting.yaml" --runs "$runs" >"$work/check.out"
+check "once accepted, it stands further down" \
+  grep -q '^[*] A power cut would lose.*we have a battery' "$runs/index.md"
+check "and no longer leads" test -z "$(grep '^1[.] A power cut would lose' "$runs/index.md")"
 check "faults have had their turn this week" has '[.passed_over[].reason] == ["not-due", "not-due"]'
 
 # Stopped while a fault holds. The one whose proof is older would be next.

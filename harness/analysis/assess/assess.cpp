@@ -323,10 +323,12 @@ Result<Assessment> assess_runs(const Rows& given, const AssessSettings& settings
   find_single_points(assessment, cluster);
   find_gaps(assessment, cluster, counting);
   find_best_changes(assessment);
-  Risks risks = risks_of_runs(summaries_of(whole));
-  if (settings.survey)
-    std::ranges::move(risks_of_check(*settings.survey, {}), std::back_inserter(risks));
-  assessment.risks = in_order(std::move(risks));
+  const Survey* const survey = settings.survey.get();
+  assessment.risks =
+      sort_risks({risks_of_runs(summaries_of(whole)),
+                  survey != nullptr ? risks_of_check(*survey, {}) : Risks()},
+                 cluster.accepted_risks, survey != nullptr ? survey->utc : assessment.to_utc)
+          .standing;
   return assessment;
 }
 

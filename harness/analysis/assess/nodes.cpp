@@ -48,11 +48,13 @@ std::optional<TimeCost> measured_time(const NeedResult& result) {
   // A good attended run does not make up for one that nobody attended.
   const Until until = is_attended && alone > Until::by_itself ? Until::person : until_of(outcome);
   if (outage.has_bound())
-    return TimeCost{Basis::measured,
-                    until,
-                    Msg::card_not_by_itself,
-                    {Msg::status_back_after, {outage.after_test()}},
-                    outage.upper_ms};
+    return TimeCost{
+        Basis::measured,
+        until,
+        Msg::card_not_by_itself,
+        {outcome == NeedOutcome::not_back ? Msg::status_back_after_repair : Msg::status_back_after,
+         {outage.after_test()}},
+        outage.upper_ms};
   return TimeCost{Basis::measured, until, outage, words_for(outcome), outage.upper_ms};
 }
 

@@ -31,6 +31,13 @@ GatePart part_of_rollout(const LintReport& check) {
   return {Verdict::fail, check.rollout.empty() ? Msg::gate_rollout_bad : Msg::roll_only_so};
 }
 
+// Whoever has a backup can go on, so the commands of the rollout stay; a script must not.
+GatePart part_of_rollback(const GateReport& gate) {
+  const bool has_failed =
+      gate.trial && gate.trial->verdict == Verdict::pass && gate.trial->rollback == Verdict::fail;
+  return has_failed ? GatePart{Verdict::fail, Msg::gate_no_way_back} : GatePart();
+}
+
 GatePart part_of_trial(const GateReport& gate) {
   if (!gate.trial) return {};
   if (gate.trial->verdict != Verdict::pass || gate.check.rollout.empty())
@@ -165,17 +172,13 @@ void judge_gate(GateReport& gate) {
   std::vector<GatePart> tests = all_tests(gate);
   std::erase_if(tests, [tested](const GatePart& part) { return part.verdict != tested; });
   const GatePart rollout = part_of_rollout(gate.check);
-  gate.outcome = merge(tested, rollout.verdict);
-  gate.why = {};
-  for (const GatePart& part : tests) gate.why = sentences(gate.why, with_full_stop(part.why));
-  gate.why =
-      tested == Verdict::fail ? sentences(gate.why, rollout.why) : sentences(rollout.why, gate.why);
+  const GatePart rollback = part_of_rollback(gate);
+  gate.outcome = worst_of_parts({{tested}, rollout, rollback});
+  Text why;
+  for (const GatePart& part : tests) why = sentences(why, with_full_stop(part.why));
+  gate.why = tested == Verdict::fail ? sentences(why, rollout.why)
+                                     : sentences({rollback.why, rollout.why, why});
   gate.caveats = caveats_of(gate);
-  // Whoever has a backup can go on, so the commands stay; a script must not.
-  if (gate.trial && gate.trial->verdict == Verdict::pass && gate.trial->rollback == Verdict::fail) {
-    gate.outcome = Verdict::fail;
-    gate.why = tested == Verdict::fail ? gate.why : sentences(Msg::gate_no_way_back, gate.why);
-  }
 }
 
 }  // namespace ernstfall

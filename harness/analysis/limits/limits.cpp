@@ -68,6 +68,12 @@ void put_tightest_first(std::vector<Limit>& limits) {
   });
 }
 
+Text late_alerts_text(const std::vector<Limit>& limits) {
+  const auto judged = where(limits, [](const Limit& row) { return row.alerts.has_value(); });
+  const CountValue late{where(judged, &Limit::has_late_alert).size()};
+  return late.count > 0 ? Text(Msg::lim_some_late, {late, CountValue{judged.size()}}) : Text();
+}
+
 Risks risks_of_limits(const std::vector<Limit>& limits, const std::string& read_utc) {
   Risks risks;
   for (const Limit& row : where(limits, &Limit::is_short))
@@ -78,15 +84,8 @@ Risks risks_of_limits(const std::vector<Limit>& limits, const std::string& read_
                      Msg::do_make_room,
                      read_utc,
                      Risk::Source::limits});
-  const CountValue late{where(limits, &Limit::has_late_alert).size()};
-  const CountValue judged{
-      where(limits, [](const Limit& row) { return row.alerts.has_value(); }).size()};
-  if (late.count > 0)
-    risks.push_back({RiskWeight::no_alert,
-                     "alerts",
-                     {Msg::lim_some_late, {late, judged}},
-                     Msg::do_add_alerts,
-                     read_utc,
+  if (Text late = late_alerts_text(limits); !late.empty())
+    risks.push_back({RiskWeight::no_alert, "alerts", std::move(late), Msg::do_add_alerts, read_utc,
                      Risk::Source::limits});
   return risks;
 }

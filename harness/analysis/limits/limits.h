@@ -10,6 +10,7 @@
 #include "harness/foundation/core/exit_code.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/named.h"
+#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
 
@@ -128,6 +129,10 @@ struct PastCapacity {
   bool carries_over() const { return !is_from_twin || ramp.is_limited_by_line(); }
 };
 
+inline std::string limits_file_stem(const std::string& cluster) {
+  return "limits-" + cluster;
+}
+
 struct LimitsReport {
   std::string cluster;
   std::string read_utc;
@@ -144,14 +149,17 @@ struct LimitsReport {
   // Together they measure all that is missing; empty: nothing is left for this one.
   std::string twin_command;
   std::string in_place_command;
+  std::vector<AcceptedRisk> accepted_risks;
 
-  std::string file_stem() const { return "limits-" + cluster; }
+  std::string file_stem() const { return limits_file_stem(cluster); }
   std::string rules_file() const { return file_stem() + ".rules.yaml"; }
   std::string rules_test_file() const { return file_stem() + ".test.yaml"; }
   std::string grafana_rules_file() const { return file_stem() + ".grafana.yaml"; }
 };
 
 void put_tightest_first(std::vector<Limit>& limits);
+// "Nobody is warned in time at 3 of 14 limits."; empty if all alerts come in time.
+Text late_alerts_text(const std::vector<Limit>& limits);
 Risks risks_of_limits(const std::vector<Limit>& limits, const std::string& read_utc);
 ExitCode exit_code_for(const LimitsReport& report);
 

@@ -216,7 +216,7 @@ void take_risks(NightReport& night, Risks risks) {
 }
 
 bool is_news(const Risk& risk) {
-  return risk.source != Risk::Source::check && risk.weight >= RiskWeight::no_alert &&
+  return risk.source != Risk::Source::check && risk.is_serious() &&
          risk.weight != RiskWeight::short_of_room;
 }
 

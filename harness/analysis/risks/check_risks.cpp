@@ -22,7 +22,7 @@ std::optional<Risk> risk_of_losing(const std::string& node, const Survey& survey
   if (!cost.is_single_point()) return std::nullopt;
   const bool needs_person = cost.until == TimeCost::Until::person;
   return Risk{.weight = needs_person ? RiskWeight::needs_person : RiskWeight::stays_down,
-              .subject = "node:" + node,
+              .subject = node_subject(node),
               .what = {needs_person ? Msg::risk_needs_person : Msg::risk_needs_node, {node}},
               .to_do = Msg::do_plan,
               .source = Risk::Source::prediction};
@@ -43,13 +43,13 @@ Risks risks_of_check(const Survey& survey, const Risks& before) {
   const bool knows_path = !survey.check->path.hops.empty() && !survey.check->situation.is_outage();
   for (const Node& node : survey.cluster.nodes)
     if (!knows_path)
-      unjudged.push_back("node:" + node.name);
+      unjudged.push_back(node_subject(node.name));
     else if (auto risk = risk_of_losing(node.name, survey))
       risks.push_back(std::move(*risk));
   for (Risk& risk : risks) risk.seen_utc = survey.utc;
   for (const Risk& old : before)
     if (contains(unjudged, old.subject)) risks.push_back(old);
-  return in_order(std::move(risks));
+  return risks;
 }
 
 }  // namespace ernstfall

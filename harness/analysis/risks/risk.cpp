@@ -3,8 +3,23 @@
 
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/stored.h"
+#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
+namespace {
+
+Risks worst_of_each_subject(Risks risks) {
+  // Of equal weights, what was measured comes before what is only predicted.
+  std::ranges::stable_sort(risks, std::greater(), [](const Risk& risk) {
+    return std::tuple(risk.weight, !risk.is_outdated, risk.source != Risk::Source::prediction);
+  });
+  Risks each_once;
+  for (Risk& risk : risks)
+    if (!contains(each_once, &Risk::subject, risk.subject)) each_once.push_back(std::move(risk));
+  return each_once;
+}
+
+}  // namespace
 
 NameTable<RiskWeight> enum_names(RiskWeight /*weight*/) {
   static constexpr std::array<Named<RiskWeight>, 14> kNames{{
@@ -37,15 +52,26 @@ void json_fields(JsonFields& fields, Risk& risk) {
   message_field(fields, "to_do", risk.to_do);
 }
 
-Risks in_order(Risks risks) {
-  // Of equal weights, what was measured comes before what is only predicted.
-  std::ranges::stable_sort(risks, std::greater(), [](const Risk& risk) {
-    return std::tuple(risk.weight, !risk.is_outdated, risk.source != Risk::Source::prediction);
-  });
-  Risks each_once;
-  for (Risk& risk : risks)
-    if (!contains(each_once, &Risk::subject, risk.subject)) each_once.push_back(std::move(risk));
-  return each_once;
+bool Risk::can_be_accepted() const {
+  return contains(std::array{RiskWeight::slower, RiskWeight::no_alert, RiskWeight::needs_person,
+                             RiskWeight::stays_down, RiskWeight::loses_uploads},
+                  weight);
+}
+
+SortedRisks sort_risks(const std::vector<Risks>& lists, const std::vector<AcceptedRisk>& accepted,
+                       const std::string& now_utc) {
+  const auto in_force =
+      where(accepted, [&now_utc](const AcceptedRisk& one) { return now_utc < one.until; });
+  SortedRisks risks;
+  for (const Risks& list : lists)
+    for (const Risk& risk : list)
+      if (const AcceptedRisk* const by = find_by(in_force, &AcceptedRisk::subject, risk.subject);
+          by != nullptr && risk.can_be_accepted())
+        risks.accepted.emplace_back(risk).to_do = {Msg::risk_accepted, {by->until, by->reason}};
+      else
+        risks.standing.push_back(risk);
+  return {worst_of_each_subject(std::move(risks.standing)),
+          worst_of_each_subject(std::move(risks.accepted))};
 }
 
 }  // namespace ernstfall

@@ -12,6 +12,7 @@
 
 namespace ernstfall {
 
+struct AcceptedRisk;
 struct RunSummary;
 struct Survey;
 
@@ -45,6 +46,10 @@ struct Risk {
   std::string run_id = {};   // of its evidence
   std::string folder = {};   // of that run; not stored, and empty if it is gone
   bool is_outdated = false;  // it was seen before the last change, and nothing has looked since
+
+  bool is_serious() const { return weight >= RiskWeight::no_alert; }
+  // Under `accept_risks`. A finding or a violated expectation has a key of its own, with limits.
+  bool can_be_accepted() const;
 };
 constexpr auto enum_names(Risk::Source /*source*/) {
   return std::array{"run", "check", "prediction", "limits"};
@@ -52,8 +57,19 @@ constexpr auto enum_names(Risk::Source /*source*/) {
 void json_fields(JsonFields& fields, Risk& risk);
 using Risks = std::vector<Risk>;
 
-// The worst first, and one for each subject.
-Risks in_order(Risks risks);
+inline std::string node_subject(const std::string& node) {
+  return "node:" + node;
+}
+
+// Both have the worst first, and one for each subject.
+struct SortedRisks {
+  Risks standing;
+  Risks accepted;  // their `to_do` says until when, and why
+};
+// Accepting a risk never hides another one of its subject that cannot be accepted.
+SortedRisks sort_risks(const std::vector<Risks>& lists,
+                       const std::vector<AcceptedRisk>& accepted = {},
+                       const std::string& now_utc = {});
 
 // Good news expires with the inventory that it was measured on, but bad news stands until a newer
 // run has looked at the same thing. `past`: the oldest first.

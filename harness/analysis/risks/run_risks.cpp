@@ -1,6 +1,7 @@
 // run_risks: what the runs of a cluster say against it. It needs only their summaries, so a risk
 // outlives the folder of its run.
 #include "harness/analysis/risks/risk.h"
+#include "harness/analysis/table/impact_estimate.h"
 #include "harness/analysis/table/select.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/foundation/core/lists.h"
@@ -11,8 +12,6 @@ namespace {
 
 using Runs = std::vector<const RunSummary*>;  // the newest first
 
-// A cure need not show in the inventory, so an old loss gives way to this many days of good runs.
-constexpr double kLossStandsForS = 35 * 86'400;
 constexpr double kSittingS = 12 * 3600;
 
 Risk risk_of(const RunSummary& run, RiskWeight weight, std::string subject, Text what, Text to_do) {
@@ -25,12 +24,14 @@ Risk risk_of(const RunSummary& run, RiskWeight weight, std::string subject, Text
           .folder = run.folder};
 }
 
-// The newest run and its repeats on the same cluster. One bad one is never outweighed by the others.
+// The newest run and its repeats on the same cluster. One bad one is never outweighed by the others,
+// but a cure need not show in the inventory, so it gives way once its cuts no longer count.
 Runs latest_repeats(const Runs& runs) {
   if (runs.empty()) return {};
   const RunSummary& last = *runs.front();
   const Installed installed = Installed::under(last);
-  const double oldest_s = parse_utc(last.started_utc).value_or(0) - kLossStandsForS;
+  const double oldest_s = parse_utc(last.started_utc).value_or(0) -
+                          std::chrono::duration<double>(kCutsCountFor).count();
   Runs repeats;
   for (const RunSummary* run : runs) {
     if (parse_utc(run->started_utc).value_or(0) < oldest_s) break;
@@ -58,11 +59,6 @@ Runs latest_sitting(const Runs& all) {
   return runs;
 }
 
-bool is_accepted_loss(const RunSummary& run) {
-  return is_accepted(run.accepted) &&
-         (!run.rehearsal || run.uploads_lost().lost <= run.accepted->by.lost_max.value_or(0));
-}
-
 bool has_cut_a_copy(const RunSummary* run) {
   if (run->cuts && run->cuts->own.known() > 0) return true;
   return run->rehearsal ? run->rehearsal->cut_lost.has_value()
@@ -87,7 +83,7 @@ void add_power_cuts(const Runs& all, Risks& risks) {
     else if (own.takes_no_uploads > 0)
       add(RiskWeight::does_not_start,
           {Msg::risk_no_uploads, {CountValue{cuts.takes_no_uploads}, known}}, Msg::do_find_cure);
-    else if (lost > 0 && !is_accepted_loss(*run))
+    else if (lost > 0 && !is_accepted(run->accepted))
       add(RiskWeight::loses_uploads,
           acknowledged > 0 ? Text(Msg::risk_cut_loses, {CountValue{lost}, CountValue{acknowledged}})
                            : Text(Msg::risk_cut_loses_some, {CountValue{lost}}),
@@ -101,7 +97,7 @@ std::optional<Risk> harm_to_data(const RunSummary& run) {
     return risk_of(run, RiskWeight::damages_data, subject,
                    {Msg::risk_damages, {inner(test_name(run))}}, Msg::do_read_run);
   if (run.rehearsal || run.loss_seen != LossSeen::on_cluster || run.lost_or_unreadable() == 0 ||
-      is_accepted_loss(run))
+      is_accepted(run.accepted))
     return std::nullopt;
   return risk_of(run, RiskWeight::loses_uploads, subject,
                  {Msg::risk_loses, {inner(test_name(run)), CountValue{run.lost_or_unreadable()}}},
@@ -118,21 +114,24 @@ std::string lost_node_of(const RunSummary& run) {
   return takes_node && run.targets.size() == 1 ? run.targets.front() : "";
 }
 
-std::optional<Risk> harm_to_service(const RunSummary& run) {
-  if (is_accepted(run.accepted)) return std::nullopt;
-  const std::string subject = "test:" + run.scenario;
+Risks harm_to_service(const RunSummary& run) {
+  if (is_accepted(run.accepted)) return {};
+  const std::string node = run.survived == false ? lost_node_of(run) : "";
+  const std::string subject = node.empty() ? "test:" + run.scenario : node_subject(node);
   const TextValue test = inner(test_name(run));
+  Risks risks;
+  const auto add = [&](RiskWeight weight, Text what, Msg to_do) {
+    risks.push_back(risk_of(run, weight, subject, std::move(what), to_do));
+  };
   const bool fails_by_cuts = run.cuts && run.cuts->own.bad() > run.cuts->own.uploads_lost;
   if (run.rehearsal && run.rehearsal->could_take_over == false && !fails_by_cuts)
-    return risk_of(run, RiskWeight::no_standby, subject, Msg::risk_no_standby, Msg::do_read_run);
-  if (run.survived == false) {
-    const std::string node = lost_node_of(run);
-    return risk_of(run, RiskWeight::stays_down, node.empty() ? subject : "node:" + node,
-                   {Msg::risk_stays_down, {test}}, node.empty() ? Msg::do_read_run : Msg::do_plan);
-  }
-  if (run.verdict != RunVerdict::violated) return std::nullopt;
-  return risk_of(run, RiskWeight::fails_test, subject, {Msg::risk_fails, {test}},
-                 Msg::do_mend_or_accept);
+    add(RiskWeight::no_standby, Msg::risk_no_standby, Msg::do_read_run);
+  if (run.survived == false)
+    add(RiskWeight::stays_down, {Msg::risk_stays_down, {test}},
+        node.empty() ? Msg::do_read_run : Msg::do_plan);
+  if (run.verdict == RunVerdict::violated)
+    add(RiskWeight::fails_test, {Msg::risk_fails, {test}}, Msg::do_mend_or_accept);
+  return risks;
 }
 
 // A loss or a broken invariant counts even in a run that broke off.
@@ -147,7 +146,7 @@ Risks risks_of_scenario(const Runs& runs) {
   for (const RunSummary* run : latest_repeats(telling))
     if (auto harm = harm_to_data(*run)) risks.push_back(std::move(*harm));
   for (const RunSummary* run : latest_sitting(runs))
-    if (auto harm = harm_to_service(*run)) risks.push_back(std::move(*harm));
+    std::ranges::move(harm_to_service(*run), std::back_inserter(risks));
   return risks;
 }
 
@@ -179,12 +178,12 @@ Risks risks_of_runs(const std::vector<RunSummary>& past) {
   std::ranges::stable_sort(risks, std::greater(), [&all](const Risk& risk) {
     return find_by(all, &RunSummary::run_id, risk.run_id)->outage.lower_ms;
   });
-  return in_order(std::move(risks));
+  return risks;
 }
 
 const RunSummary& telling_run(const std::vector<RunSummary>& past, const std::string& scenario) {
   const auto runs = forerunners_of(scenario, past, {});
-  const Risks risks = in_order(run_risks::risks_of_scenario(runs));
+  const Risks risks = sort_risks({run_risks::risks_of_scenario(runs)}).standing;
   if (!risks.empty()) return *find_by(runs, &RunSummary::run_id, risks.front().run_id);
   const auto sitting = run_risks::latest_sitting(runs);
   return *(sitting.empty() ? runs : sitting).front();

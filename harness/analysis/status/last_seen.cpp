@@ -44,12 +44,19 @@ void limit_fields(JsonFields& fields, Limit& row) {
   if (!known) row.limit.reset();  // a later release has measured it, in a unit that we do not know
 }
 
+void accepted_fields(JsonFields& fields, AcceptedRisk& risk) {
+  fields("risk", risk.subject);
+  fields("reason", risk.reason);
+  fields("until", risk.until);
+}
+
 void seen_fields(JsonFields& fields, LastSeen& seen) {
   fields("schema_version", 1);
   fields("checked", seen.checked_utc);
   fields("findings", seen.findings);
   fields("limits_read", seen.limits_utc);
   fields("limits", seen.limits, limit_fields);
+  fields("accepted", seen.accepted, accepted_fields);
 }
 
 }  // namespace

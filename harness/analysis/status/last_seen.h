@@ -5,14 +5,16 @@
 #include <filesystem>
 
 #include "harness/analysis/limits/limits.h"
+#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
 
 struct LastSeen {
   std::string checked_utc;  // empty: never
   Risks findings;
-  std::string limits_utc;     // likewise
-  std::vector<Limit> limits;  // only their figures and alerts; the tightest first
+  std::string limits_utc;                   // likewise
+  std::vector<Limit> limits;                // only their figures and alerts; the tightest first
+  std::vector<AcceptedRisk> accepted = {};  // as the cluster file had them at the last look
 };
 
 // Nothing was seen if the file is missing or damaged.

@@ -52,9 +52,8 @@ Risks risks_over_time(const TrendReport& trend) {
   return risks;
 }
 
-Risks all_risks(const StatusSources& sources, const TrendReport& trend) {
-  Risks risks = standing_risks(sources.table, sources.seen);
-  std::ranges::move(risks_over_time(trend), std::back_inserter(risks));
+SortedRisks all_risks(const StatusSources& sources, const TrendReport& trend) {
+  Risks risks = risks_over_time(trend);
   for (const RunSummary& run : sources.table.runs)
     if (run.verdict == RunVerdict::dirty && !sources.unhealed_run.empty() &&
         fs::path(run.folder).filename() == fs::path(sources.unhealed_run).filename())
@@ -66,7 +65,7 @@ Risks all_risks(const StatusSources& sources, const TrendReport& trend) {
                        Risk::Source::run,
                        run.run_id,
                        run.folder});
-  return in_order(std::move(risks));
+  return risks_of_cluster(sources.table, sources.seen, sources.now_utc, risks);
 }
 
 // A prediction can rule a class out, but never confirms one.
@@ -107,11 +106,11 @@ auto rank_of(const FaultStanding& fault) {
 }  // namespace
 }  // namespace cluster_status
 
-Risks standing_risks(const RunTable& table, const LastSeen& seen) {
-  Risks risks = risks_of_runs(table.runs);
-  std::ranges::copy(seen.findings, std::back_inserter(risks));
-  std::ranges::move(risks_of_limits(seen.limits, seen.limits_utc), std::back_inserter(risks));
-  return in_order(std::move(risks));
+SortedRisks risks_of_cluster(const RunTable& table, const LastSeen& seen,
+                             const std::string& now_utc, const Risks& more) {
+  return sort_risks({risks_of_runs(table.runs), seen.findings,
+                     risks_of_limits(seen.limits, seen.limits_utc), more},
+                    seen.accepted, now_utc);
 }
 
 ClusterStatus status_of(const StatusSources& sources) {
@@ -119,7 +118,9 @@ ClusterStatus status_of(const StatusSources& sources) {
   const RunTable& table = sources.table;
   ClusterStatus status;
   status.trend = trend_of(table, sources.now_utc);
-  status.risks = all_risks(sources, status.trend);
+  const SortedRisks risks = all_risks(sources, status.trend);
+  status.risks = risks.standing;
+  status.accepted_risks = risks.accepted;
   status.seen = sources.seen;
   status.runs_folder = sources.runs_folder;
   if (!table.gates.empty()) status.gate = table.gates.back();
@@ -130,9 +131,11 @@ ClusterStatus status_of(const StatusSources& sources) {
   for (const Row& run : rows_for(telling, sources))
     status.faults.push_back({run, !today.is_that_of(*run)});
   std::ranges::stable_sort(status.faults, std::greater(), rank_of);
-  for (const Risk& risk : status.risks)
-    if (const RunSummary* const run = find_by(table.runs, &RunSummary::run_id, risk.run_id))
-      add_once(telling, run);
+  // An accepted risk still limits the class.
+  for (const Risks* list : {&risks.standing, &risks.accepted})
+    for (const Risk& risk : *list)
+      if (const RunSummary* const run = find_by(table.runs, &RunSummary::run_id, risk.run_id))
+        add_once(telling, run);
   status.assessment = assessment_of(sources, telling, today);
   return status;
 }

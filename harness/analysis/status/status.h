@@ -21,6 +21,7 @@ struct ClusterStatus {
   TrendReport trend;
   std::optional<Assessment> assessment;  // of the runs on today's inventory
   Risks risks;
+  Risks accepted_risks;
   std::vector<FaultStanding> faults;  // the worst first
   LastSeen seen;
   std::optional<PastGate> gate;  // the last
@@ -37,14 +38,20 @@ struct StatusSources {
   std::function<Rows(const std::vector<std::filesystem::path>&)> rows_of = {};
 };
 
-// Those that runs, `check` and `limits` have shown; the worst first.
-Risks standing_risks(const RunTable& table, const LastSeen& seen);
+// Those that runs, `check` and `limits` have shown, and `more`.
+SortedRisks risks_of_cluster(const RunTable& table, const LastSeen& seen,
+                             const std::string& now_utc, const Risks& more = {});
 // Reads only the runs that the page rests on, however many are known.
 ClusterStatus status_of(const StatusSources& sources);
+
+inline std::string own_page_of(const std::string& cluster) {
+  return "trend-" + cluster + ".html";
+}
 
 // Of the clusters in one folder of runs, or in the runs that `report` was given.
 struct StatusOfAll {
   std::vector<ClusterStatus> clusters;
+  std::vector<ClusterStatus> staging_copies;  // of these; the page only links to theirs
 };
 struct RunsReport : StatusOfAll {
   Overview overview;

@@ -12,8 +12,6 @@ namespace {
 
 constexpr std::size_t kLatestOfEach = 5;
 constexpr std::size_t kRunsForSurvival = 300;
-// The data changes even if the cluster does not.
-constexpr std::chrono::weeks kCutsCountFor(5);
 
 std::optional<Nanos> as_duration(const std::optional<double>& ms) {
   return ms ? std::optional(Nanos(static_cast<std::int64_t>(*ms * 1e6))) : std::nullopt;

@@ -11,6 +11,8 @@ EarlierRuns earlier_runs(const std::vector<RunSummary>& past, const Scenario& sc
 // only recent runs count whose folders are still in `runs`.
 EarlierRuns with_survival(EarlierRuns earlier, const std::vector<RunSummary>& past,
                           const std::string& scenario, const std::filesystem::path& runs);
+// The data changes even if the cluster does not.
+inline constexpr std::chrono::weeks kCutsCountFor(5);
 // The power cuts on copies that still count.
 std::vector<CountedCuts> recent_cuts(const std::vector<RunSummary>& past,
                                      std::chrono::system_clock::time_point now);

@@ -149,6 +149,13 @@ std::string name_in_lab(std::string_view name, std::size_t at_most = 32) {
   return label;
 }
 
+// In the order of TwinUse.
+Argv twin_names(const std::string& cluster) {
+  constexpr std::size_t kMaxName = 27;  // 32 with the ending
+  const std::string stem = name_in_lab(cluster, kMaxName);
+  return {stem + "-twin", stem + "-lim", stem + "-plan"};
+}
+
 // A cluster whose ingress controller is a pod gets stock K3s, with its pods on the same nodes.
 void copy_path(const UserPath& path, Topology& lab) {
   if (!lab.k3s || path.find(HopKind::ingress) == nullptr) return;
@@ -185,9 +192,12 @@ void rename_for_lab(Topology& lab) {
 
 }  // namespace
 
-std::string twin_name(const Cluster& cluster, const char* ending) {
-  constexpr std::size_t kMaxName = 27;  // 32 with the ending
-  return name_in_lab(cluster.name, kMaxName) + ending;
+std::string twin_name(const Cluster& cluster, TwinUse use) {
+  return twin_names(cluster.name).at(static_cast<std::size_t>(use));
+}
+
+bool is_twin_name(const std::string& name, const std::string& of_cluster) {
+  return name != of_cluster && contains(twin_names(of_cluster), name);
 }
 
 void copy_hardening(const NodeFacts& said, std::size_t node, Topology& lab) {

@@ -9,8 +9,10 @@
 
 namespace ernstfall {
 
-// The lab's name: "home-twin". `ending` has at most five characters.
-std::string twin_name(const Cluster& cluster, const char* ending = "-twin");
+// The one that `lab up --like` makes, and those of `limits` and `plan`.
+enum class TwinUse : std::uint8_t { own, limits, plan };
+std::string twin_name(const Cluster& cluster, TwinUse use = TwinUse::own);  // "home-twin"
+bool is_twin_name(const std::string& name, const std::string& of_cluster);
 
 // Pure. Errc::unsupported if the cluster has no DRBD pair. `versions` is keyed as in reports:
 // "drbd@prod". `kubernetes` holds the cluster's timeouts, or nothing if the lab cannot run it.

@@ -39,7 +39,7 @@ class Gate {
     if (settings_.dry_run) report_.cost = cost();
     compare();
     judge_gate(report_);
-    report_.risks = standing_risks(past_, read_last_seen(settings_.runs, cluster_.name));
+    report_.risks = standing_risks(settings_.runs, past_, cluster_);
     return GateResult{std::move(report_), std::move(trial_), std::move(dirty_)};
   }
 

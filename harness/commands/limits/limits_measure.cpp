@@ -133,7 +133,7 @@ Result<Cluster> start_limits_twin(const Cluster& cluster, const nlohmann::json& 
   if (agenda.value("volume_bytes", 0ULL) == 0)
     return fail(Errc::unreachable,
                 "the size of the disk below DRBD could not be read, and the staging copy needs it");
-  TwinWishes wishes{twin_name(cluster, kLimitsTwinEnding),
+  TwinWishes wishes{twin_name(cluster, TwinUse::limits),
                     cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
                     agenda.value("round_trip_ms", 0.0),
                     agenda.value("volume_bytes", 0ULL),

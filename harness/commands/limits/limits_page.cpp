@@ -82,7 +82,7 @@ Result<LimitsSurvey> survey_limits(const Cluster& cluster, const std::vector<Sce
     ERNSTFALL_TRY(
         const RunTable read,
         is_read ? RunTable()
-                : memory.recall(of_twin ? twin_name(cluster, kLimitsTwinEnding) : cluster.name));
+                : memory.recall(of_twin ? twin_name(cluster, TwinUse::limits) : cluster.name));
     const RunTable& known = is_read ? *request.past : read;
     add_past_searches(past, known.thresholds, scenarios, of_twin);
     // A twin may have run what the cluster itself cannot.
@@ -108,6 +108,7 @@ Result<LimitsReport> refresh_limits(const Cluster& cluster, const std::vector<Sc
   add_monitoring(report, cluster, monitoring_api(cluster, *request.world, stop), stop);
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
   put_tightest_first(report.limits);
+  report.accepted_risks = cluster.accepted_risks;
   ERNSTFALL_CHECK(write_report(runs, report.file_stem(), report, request.output.language,
                                request.status_page()));
   remember_limits(runs, report);

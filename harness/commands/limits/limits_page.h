@@ -7,8 +7,6 @@
 
 namespace ernstfall {
 
-inline constexpr const char* kLimitsTwinEnding = "-lim";
-
 // What selects the same cluster, runs and scenarios on another command line.
 Argv options_for(const Cluster& cluster, const RunRequest& request);
 

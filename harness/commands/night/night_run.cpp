@@ -354,7 +354,7 @@ class NightInProgress {
     if (night_.was_checked)
       remember_check(settings_.runs,
                      {cluster_, night_.started_utc, std::make_shared<LintReport>(check_)});
-    take_risks(night_, standing_risks(table_, read_last_seen(settings_.runs, cluster_.name)));
+    take_risks(night_, standing_risks(settings_.runs, table_, cluster_));
   }
 
   const Cluster& cluster_;

@@ -171,7 +171,7 @@ void note_twin_needs(const PlanRequest& request, const PlanSubject& subject, Pla
 Result<std::unique_ptr<PlanTwin>> start_lab_twin(const PlanRequest& request,
                                                  const PlanSubject& subject,
                                                  const PlanReport& report) {
-  const std::string name = twin_name(subject.cluster, "-plan");
+  const std::string name = twin_name(subject.cluster, TwinUse::plan);
   ERNSTFALL_TRY(const fs::path model, model_of(request, subject.cluster));
   ERNSTFALL_TRY(const std::string text,
                 topology_for_plan(model, wishes_of(name, subject.cluster, report, request.small)));

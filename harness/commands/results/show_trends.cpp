@@ -5,6 +5,7 @@
 #include "harness/commands/results/status_page.h"
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/files.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
@@ -35,12 +36,16 @@ Status show_trends(const TrendRequest& arguments) {
     return fail_at(Errc::usage, arguments.runs, "no such folder");
   ERNSTFALL_TRY(Memory memory, open_memory(arguments.runs));
   ERNSTFALL_TRY(const std::vector<std::string> names, clusters_asked_for(arguments, memory));
-  for (const std::string& name : names) {
-    ERNSTFALL_TRY(const RunTable past, recall(memory, arguments.runs, name));
+  if (!arguments.writes_page()) {
+    ERNSTFALL_TRY(const RunTable past, recall(memory, arguments.runs, names.front()));
     arguments.output.print(status_now(arguments.runs, past));
+    return {};
   }
-  if (!arguments.writes_page()) return {};
-  ERNSTFALL_CHECK(write_status_pages(arguments.runs, arguments.output.language));
+  ERNSTFALL_TRY(const StatusOfAll all,
+                write_status_pages(arguments.runs, arguments.output.language));
+  for (const auto* list : {&all.clusters, &all.staging_copies})
+    for (const ClusterStatus& status : *list)
+      if (contains(names, status.trend.cluster)) arguments.output.print(status);
   fmt::print(stderr, "{}\n", (std::filesystem::path(arguments.runs) / "index.html").string());
   return {};
 }

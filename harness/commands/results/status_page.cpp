@@ -2,6 +2,7 @@
 #include "harness/commands/results/status_page.h"
 
 #include "harness/analysis/table/read_rows.h"
+#include "harness/analysis/twin/twin.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/output.h"
 #include "harness/commands/results/remembered.h"
@@ -41,6 +42,7 @@ void remember_check(const std::filesystem::path& runs, const Survey& survey) {
   LastSeen seen = read_last_seen(runs, survey.cluster.name);
   seen.findings = risks_of_check(survey, seen.findings);
   seen.checked_utc = survey.utc;
+  seen.accepted = survey.cluster.accepted_risks;
   warn_on(make_directories(runs).and_then(
       [&] { return write_last_seen(runs, survey.cluster.name, seen); }));
 }
@@ -49,7 +51,15 @@ void remember_limits(const std::filesystem::path& runs, const LimitsReport& repo
   LastSeen seen = read_last_seen(runs, report.cluster);
   seen.limits = report.limits;
   seen.limits_utc = report.read_utc;
+  seen.accepted = report.accepted_risks;
   warn_on(write_last_seen(runs, report.cluster, seen));
+}
+
+Risks standing_risks(const std::filesystem::path& runs, const RunTable& table,
+                     const Cluster& cluster) {
+  LastSeen seen = read_last_seen(runs, cluster.name);
+  seen.accepted = cluster.accepted_risks;
+  return risks_of_cluster(table, seen, format_utc(wall_now())).standing;
 }
 
 ClusterStatus status_now(const std::filesystem::path& runs, const RunTable& table) {
@@ -71,8 +81,11 @@ Result<StatusOfAll> write_status_pages(const std::filesystem::path& runs, Langua
   };
   for (const std::string& name : names) {
     ERNSTFALL_TRY(const RunTable table, recall(memory, folder, name));
-    all.clusters.push_back(status_now(folder, table));
-    ERNSTFALL_CHECK(write(all.clusters.back(), "trend-" + name + ".html", Format::html));
+    const bool is_copy = std::ranges::any_of(
+        names, [&name](const std::string& cluster) { return is_twin_name(name, cluster); });
+    const ClusterStatus& status =
+        (is_copy ? all.staging_copies : all.clusters).emplace_back(status_now(folder, table));
+    ERNSTFALL_CHECK(write(status, own_page_of(name), Format::html));
   }
   if (names.empty()) return all;
   ERNSTFALL_CHECK(write(all, "index.md", Format::markdown));

@@ -14,6 +14,9 @@ std::filesystem::path status_page_above(const std::filesystem::path& folder);
 void remember_check(const std::filesystem::path& runs, const Survey& survey);
 void remember_limits(const std::filesystem::path& runs, const LimitsReport& report);
 
+// With the acceptances of today's cluster file.
+Risks standing_risks(const std::filesystem::path& runs, const RunTable& table,
+                     const Cluster& cluster);
 ClusterStatus status_now(const std::filesystem::path& runs, const RunTable& table);
 // Writes index.html and index.md for all clusters of the folder, and trend-CLUSTER.html for each.
 Result<StatusOfAll> write_status_pages(const std::filesystem::path& runs, Language language);

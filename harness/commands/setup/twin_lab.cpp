@@ -165,6 +165,7 @@ Result<Cluster> open_twin(const std::filesystem::path& cluster_file) {
   twin.household = like.household;
   twin.notify = std::move(like.notify);
   twin.accepted = std::move(like.accepted);
+  twin.accepted_risks = std::move(like.accepted_risks);
   return twin;
 }
 

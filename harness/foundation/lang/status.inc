@@ -14,6 +14,10 @@ MESSAGE(status_no_class, "Too little has been tested since the last change to sa
 
 MESSAGE(status_worst_risks, "The worst risks", "Die größten Risiken")
 MESSAGE(status_more_risks, "Further risks", "Weitere Risiken")
+MESSAGE(status_accepted_risks, "Accepted risks", "Akzeptierte Risiken")
+MESSAGE(status_only_accepted, "No risk is known but those that you have accepted.", "Außer den akzeptierten ist kein Risiko bekannt.")
+MESSAGE(status_how_to_accept, "To live with a risk for now, name it under `accept_risks` in the cluster file. These can be named: {names}.", "Um vorerst mit einem Risiko zu leben, nennen Sie es in der Cluster-Datei unter `accept_risks`. Möglich sind: {names}.")
+MESSAGE(status_staging_copies, "Staging copies", "Staging-Kopien")
 MESSAGE(status_no_risks, "No risk is known.", "Kein Risiko ist bekannt.")
 MESSAGE(status_never_checked, "No result of `ernstfall check` is included, so the settings may hold further risks.", "Kein Ergebnis von `ernstfall check` ist enthalten; in den Einstellungen können weitere Risiken stecken.")
 MESSAGE(status_seen_today, "Seen today.", "Heute festgestellt.")
@@ -35,6 +39,7 @@ MESSAGE(status_back_after, "back {time} after the test removed the cause", "{tim
 MESSAGE(status_back_after_repair, "back {time} after a repair", "{time} nach einer Reparatur zurück")
 MESSAGE(status_not_back, "not back when the test ended", "am Ende des Tests nicht zurück")
 MESSAGE(status_in_all, "{time} in all in this test", "in diesem Test insgesamt {time}")
+MESSAGE(status_no_verdict, "seen in a run without a verdict", "in einem Lauf ohne Aussage gesehen")
 MESSAGE(status_only_uploads, "only uploads failed", "nur Uploads scheiterten")
 MESSAGE(status_later_outage, "a later outage lasted {time}", "ein späterer Ausfall dauerte {time}")
 MESSAGE(status_predicted, "predicted for a takeover", "für eine Übernahme vorhergesagt")

@@ -34,6 +34,7 @@ struct OutageValue {
 
   // "At least 0 ms" would say nothing.
   bool has_bound() const { return ended_by_test_ms.value_or(0) > 0; }
+  OutageValue whole() const { return {lower_ms, upper_ms, observed}; }  // whoever ended it
   OutageValue after_test() const;  // the part after that, which is the cluster's own
 };
 struct CountValue {

@@ -1,4 +1,4 @@
-// accept_key: `accept` in a cluster file: scenario outcomes the owner accepts for now.
+// accept_key: the scenario outcomes and risks that a cluster file accepts for now.
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/cluster_keys.h"
 
@@ -22,6 +22,20 @@ void accepted_keys(Keys& keys, AcceptedOutcome& accepted) {
   if (keys.describing())
     keys.schema(OrderedJson::parse(R"({"anyOf": [{"required": ["rto_max"]},
       {"required": ["lost_max"]}, {"required": ["redundancy_max"]}]})"));
+}
+
+yaml::Format risk_format(const Cluster& cluster) {
+  yaml::Format format =
+      yaml::like("^(power-cut|alerts|(node|test|data|slower):[^ ]+)$",
+                 "; expected power-cut, alerts, node:NODE, test:SCENARIO, data:SCENARIO or "
+                 "slower:SCENARIO");
+  format.problem = [&cluster, misspelt = format.problem](std::string_view key,
+                                                         const std::string& name) {
+    constexpr std::string_view kNode = "node:";
+    return name.starts_with(kNode) ? node_format(cluster).problem(key, name.substr(kNode.size()))
+                                   : misspelt(key, name);
+  };
+  return format;
 }
 
 }  // namespace
@@ -53,6 +67,19 @@ void accept_key(Keys& keys, std::vector<AcceptedOutcome>& accepted) {
   };
   keys.list("accept", accepted, "an accepted outcome", visit,
             {"scenario outcomes that `night` accepts for now", "none"});
+}
+
+void accept_risks_key(Keys& keys, Cluster& cluster) {
+  // Runs of earlier releases have no such key, and must not differ from new ones by its default.
+  if (keys.writing() && cluster.accepted_risks.empty()) return;
+  const auto visit = [&cluster](Keys& inner, AcceptedRisk& risk) {
+    inner.place(risk.place);
+    inner.text("risk", risk.subject, risk_format(cluster),
+               required("as the status page names it: `node:load`"));
+    for_now_keys(inner, risk.reason, risk.until, "expiry date");
+  };
+  keys.list("accept_risks", cluster.accepted_risks, "an accepted risk", visit,
+            {"standing risks to live with for now", "none"});
 }
 
 const AcceptedOutcome* Cluster::find_accepted(std::string_view scenario) const {

@@ -202,6 +202,14 @@ struct AcceptedOutcome {
   std::string place = {};  // "file:line:col"; empty when it comes from no file
 };
 
+// A standing risk that the owner lives with for now.
+struct AcceptedRisk {
+  std::string subject;  // as the status page names it: "node:load"
+  std::string reason = {};
+  std::string until = {};  // "2027-03-01": the first day on which it is a risk again
+  std::string place = {};  // "file:line:col"; empty when it comes from no file
+};
+
 // A recipient of night results. Fields match the cluster file's keys; the kind determines which
 // apply. Never stored in a run folder.
 struct NotifyConfig {
@@ -297,6 +305,7 @@ struct Cluster {
   std::optional<GrafanaConfig> grafana;
   std::optional<AlarmConfig> alarm;
   std::vector<IgnoredFinding> ignored;
+  std::vector<AcceptedRisk> accepted_risks;
   std::vector<AcceptedOutcome> accepted;  // one per scenario
   std::vector<NotifyConfig> notify;
   std::optional<NightsConfig> nights;

@@ -275,6 +275,7 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
   keys.list("ignore", cluster.ignored, "an ignored finding", ignored,
             {"`check` findings to ignore for now", "none"});
   accept_key(keys, cluster.accepted);
+  accept_risks_key(keys, cluster);
   notify_key(keys, cluster.notify);
   keys.mapping("household", cluster.household, household_keys,
                {"the files that users upload, for searches and capacity", "see below"});

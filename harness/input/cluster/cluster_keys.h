@@ -32,6 +32,7 @@ void household_keys(yaml::Keys& keys, Household& household);
 void year_key(yaml::Keys& keys, std::optional<YearConfig>& year);
 void twin_key(yaml::Keys& keys, std::optional<TwinOf>& twin);
 void accept_key(yaml::Keys& keys, std::vector<AcceptedOutcome>& accepted);
+void accept_risks_key(yaml::Keys& keys, Cluster& cluster);
 void notify_key(yaml::Keys& keys, std::vector<NotifyConfig>& notify);
 // `on`, for something that targets one node or a role, never all nodes; `what` is "a fault".
 void target_key(yaml::Keys& keys, std::string& on, std::string& place, const char* what,

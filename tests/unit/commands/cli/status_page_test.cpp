@@ -5,6 +5,7 @@
 #include <regex>
 
 #include "harness/foundation/core/files.h"
+#include "tests/mocks/marked_words.h"
 #include "tests/unit/commands/cli/program_testing.h"
 
 namespace ernstfall::status_page_test {
@@ -13,6 +14,7 @@ namespace {
 namespace fs = std::filesystem;
 using testing::AllOf;
 using testing::HasSubstr;
+using testing::IsEmpty;
 using testing::Not;
 
 class StatusPage : public program_testing::Program {
@@ -55,14 +57,38 @@ TEST_F(StatusPage, TheClusterFileChoosesGermanAndNoEnglishSentenceIsLeft) {
   const fs::path stored = runs() / "kill-prod/cluster.yaml";
   ASSERT_TRUE(write_file_atomic(stored, read_file(stored).value() + "language: de\n"));
   fs::create_directory_symlink("kill-prod", runs() / "latest");
-  const std::regex english(R"(\b(the|is|of|and|not|from|with|loses|users)\b)");
   for (const Argv& command :
        {Argv{"trend", runs()}, Argv{"report", runs() / "kill-prod"}, Argv{"assess", runs()}}) {
     const std::string said = run(command).out;
     EXPECT_THAT(said, HasSubstr("Strom")) << command.front();
-    EXPECT_FALSE(std::regex_search(said, english)) << said;
+    EXPECT_THAT(mocks::english_passages(said), IsEmpty()) << command.front();
   }
   EXPECT_THAT(run({"trend", runs(), "--lang", "en"}).out, HasSubstr("prod loses power"));
+}
+
+TEST_F(StatusPage, NoGermanPageOfTheseRunsHasAnEnglishSentence) {
+  for (const char* name : {"kill-prod", "partition-load", "fill-disk-prod", "throttle-home-link"})
+    ASSERT_EQ(run({"report", runs() / name, "--lang", "de"}).exit_code, 0);
+  run({"assess", runs(), "--lang", "de", "--output", runs() / "assessment"});
+  markdown("de");
+  std::size_t pages = 0;
+  for (const auto& file : fs::recursive_directory_iterator(runs())) {
+    if (file.path().extension() != ".html" && file.path().extension() != ".md") continue;
+    ++pages;
+    EXPECT_THAT(mocks::english_passages(read_file(file).value()), IsEmpty()) << file;
+  }
+  EXPECT_EQ(pages, 13U);
+  EXPECT_GT(mocks::english_passages(markdown("en")).size(), 5U);
+}
+
+TEST_F(StatusPage, OnlyLinksToAStagingCopy) {
+  const fs::path result = runs() / "kill-prod/result.json";
+  const std::string stored = read_file(result).value();
+  ASSERT_TRUE(write_file_atomic(result, replace_all(stored, "\"home\"", "\"home-twin\"")));
+  const std::string page = markdown("en");
+  EXPECT_THAT(page, AllOf(HasSubstr("Status of home:"), HasSubstr("trend-home-twin.html"),
+                          Not(HasSubstr("77 of 134"))));
+  EXPECT_THAT(read_file(runs() / "trend-home-twin.html").value(), HasSubstr("77 of 134"));
 }
 
 TEST_F(StatusPage, LinksToItsRunsAndTheyLinkBack) {
