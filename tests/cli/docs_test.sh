@@ -161,7 +161,7 @@ grep -q 'lacks ernstfall lab down' <<<"$(check_every_command_is_listed "$work/pa
   grep -q 'lab power' "$work/examples.md" || echo "--help: its examples were not found"
   check_commands "$work/examples.md" | sed 's/^/--help: /'
   check_every_command_is_listed docs/reference/cli.md
-  check_length 52000
+  check_length 50500
   check_version "$(sed -nE 's/^project\(ernstfall VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)"
 } | tee "$work/problems" >&2
 [ ! -s "$work/problems" ]

@@ -1,4 +1,4 @@
-// faults_page: docs/reference/faults.md, generated from the catalogue; a test compares the two.
+// faults_page: the catalogue as Markdown, for `list faults --markdown`.
 #pragma once
 
 #include <string>

@@ -21,7 +21,7 @@ using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using ::testing::Not;
 
-const fs::path kFaultsPage = fs::absolute("docs/reference/faults.md");
+const fs::path kFaultsPage = fs::absolute("tests/golden/lists/faults.md");
 const fs::path kRubricPage = fs::absolute("tests/golden/lists/rules.md");
 const fs::path kLintPage = fs::absolute("tests/golden/lists/lint.md");
 const fs::path kScenarios = fs::absolute("scenarios");
@@ -85,7 +85,7 @@ TEST_F(Program, ATypoGetsASuggestion) {
   EXPECT_THAT(created(), IsEmpty());
 }
 
-// Made by the program: ernstfall list faults --markdown > docs/reference/faults.md
+// Made by the program: ernstfall list faults --markdown > tests/golden/lists/faults.md
 TEST_F(Program, DeadManHasLimitsAndADefaultWithinThem) {
   const Argv inject{"inject", "no.such", "--on", "prod", "--cluster", kGoodCluster.string()};
   EXPECT_THAT(run(inject).err, AllOf(HasSubstr("golden"), Not(HasSubstr("--dead-man"))));
