@@ -4,7 +4,7 @@ cause: >-
   the file system with the users' files is filled to the last byte for 30 s
 effect: >-
   uploads fail with 507 or 500 until there is room again, and OpenCloud also needs a restart; nothing acknowledged is lost
-tags: [nightly, disk]
+tags: [basics, nightly, disk]
 
 baseline: 10s
 stable: 5s

@@ -5,7 +5,7 @@ effect: >-
   users are cut off until a cluster manager has moved the service to {standby}, or without one
   until {primary} has booted again; DRBD then resyncs by itself
 compare_with: kill-prod-attended
-tags: [nightly, node, power, assess]
+tags: [basics, nightly, node, power, assess]
 
 baseline: 10s
 outlast_page_cache: true

@@ -5,7 +5,7 @@ cause: >-
 effect: >-
   users arrive at {ingress}, so they are cut off until another entry point takes over or the
   partition ends, although {primary} and {standby} are healthy; nothing is lost
-tags: [nightly, network, assess]
+tags: [basics, nightly, network, assess]
 
 baseline: 10s
 stable: 5s

@@ -4,7 +4,7 @@ cause: >-
   what {standby} sends and receives is limited to 2 Mbit/s for 40 s
 effect: >-
   protocol C makes every write wait for {standby}: writes get slower, and none is lost
-tags: [nightly, network, home]
+tags: [basics, nightly, network, home]
 
 baseline: 10s
 stable: 5s

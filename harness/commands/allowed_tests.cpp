@@ -78,6 +78,10 @@ Result<NamedFaults> named_faults(const Cluster& cluster, const std::string& fold
   ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, folder));
   // The owner's scenario of that name must not bring in further faults.
   const bool wants_nights = !file_named(kNightlyTag, found) && std::erase(named, kNightlyTag) > 0;
+  if (take_basics_tag(named, cluster.source)) {
+    ERNSTFALL_TRY(const Argv basics, basics_for(cluster));
+    named.insert(named.end(), basics.begin(), basics.end());
+  }
   for (const std::string& word : named) {
     ERNSTFALL_TRY(Scenario fault, fault_named(word, found, cluster));
     if (!contains(faults.scenarios, &Scenario::name, fault.name))

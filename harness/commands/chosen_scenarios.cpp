@@ -65,6 +65,29 @@ bool names_unknown_node(const Scenario& scenario, const Cluster& cluster) {
 
 }  // namespace
 
+bool take_basics_tag(Argv& words, const std::filesystem::path& cluster_file) {
+  return contains(words, kBasicsTag) && !find_scenario(kBasicsTag, cluster_file) &&
+         std::erase(words, kBasicsTag) > 0;
+}
+
+Result<Argv> basics_for(const Cluster& cluster) {
+  Argv tagged;
+  for (const std::filesystem::path& file : scenario_files(cluster.source))
+    if (const auto one = read_scenario(file.string()); one && contains(one->tags, kBasicsTag))
+      add_once(tagged, file.stem().string());
+  Argv names;
+  for (const std::string& name : tagged) {
+    ERNSTFALL_TRY(const Scenario written, read_scenario(name, cluster.source));
+    if (const auto fitted = scenario_for(written, cluster); !fitted && is_shipped(written.source))
+      fmt::print(stderr, "!  without {}: {}\n", name, reasons_of({written, fitted.error()}));
+    else
+      names.push_back(name);
+  }
+  if (names.empty())
+    return fail(Errc::usage, "no scenario with the tag {} fits {}", kBasicsTag, cluster.name);
+  return names;
+}
+
 Status check_chosen_words(const Cluster& cluster, const fs::path& given) {
   if (!cluster.nights || cluster.nights->scenarios.empty()) return {};
   const std::string& place = cluster.nights->scenarios_place;

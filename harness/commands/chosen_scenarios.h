@@ -8,6 +8,14 @@
 
 namespace ernstfall {
 
+// A power cut, a partition, a full disk and a slow link: what everybody wants to know first.
+inline constexpr const char* kBasicsTag = "basics";
+// Takes that tag out of `words`. False: it is not there, or a scenario has that name.
+bool take_basics_tag(Argv& words, const std::filesystem::path& cluster_file);
+// The names of the scenarios with that tag. A shipped one that does not fit the cluster is left
+// out, and stderr says why. Errc::usage: none is left.
+Result<Argv> basics_for(const Cluster& cluster);
+
 // Errc::usage, with the nearest name: a word of `nights.scenarios` is no scenario's name or tag.
 Status check_chosen_words(const Cluster& cluster, const std::filesystem::path& given);
 

@@ -11,8 +11,15 @@ bool had_primary(const RunSummary& run, const std::string& primary) {
 }
 
 bool is_made_of(const RunSummary& run, const Scenario& scenario) {
+  // A tag only chooses a scenario, so a new one must not cost its earlier runs.
+  const auto untagged = [](Environment values) {
+    std::erase_if(values,
+                  [](const auto& entry) { return entry.first.starts_with("scenario: tags"); });
+    return values;
+  };
   return run.scenario == scenario.name &&
-         scenario_part(run.settings->values) == scenario_environment(scenario_once(scenario));
+         untagged(scenario_part(run.settings->values)) ==
+             untagged(scenario_environment(scenario_once(scenario)));
 }
 
 std::vector<const RunSummary*> proofs_of(const Scenario& scenario,

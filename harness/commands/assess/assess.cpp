@@ -4,6 +4,7 @@
 #include "harness/analysis/table/folders.h"
 #include "harness/analysis/table/read_rows.h"
 #include "harness/commands/assess/assess_suite.h"
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/results/status_page.h"
@@ -79,6 +80,7 @@ Result<ExitCode> assess_cluster(AssessRequest request) {
                                has_cluster ? request.status_page() : ""));
     request.output.print_path(page);
   }
+  if (contains(request.wanted, kBasicsTag)) request.print_status(assessment.cluster);
   return made == ExitCode::dirty ? made : exit_code_for(assessment);
 }
 

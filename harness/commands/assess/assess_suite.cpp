@@ -73,7 +73,7 @@ std::string needs_in_words(const AssessPlan& plan, const std::vector<std::size_t
   std::string words;
   for (const std::size_t need : needs)
     words += (words.empty() ? "" : "; ") + say(Language::english, plan.needs[need].title());
-  return words;
+  return words.empty() ? "no class rests on it" : words;
 }
 
 using Planned = std::vector<const PlannedScenario*>;
@@ -128,6 +128,7 @@ struct AssessChoice {
   std::vector<Scenario> scenarios;
   Argv allowed = {};
   Argv of_nights = {};  // see NamedFaults
+  Argv named = {};      // these run even if no class rests on their faults
 };
 
 Result<AssessChoice> assess_choice(const AssessSuite& suite, const Cluster& cluster) {
@@ -149,10 +150,7 @@ Result<AssessChoice> assess_choice(const AssessSuite& suite, const Cluster& clus
     if (contains(faults.of_nights, fault.name)) continue;
     // A named one is planned even where another would have been chosen for its fault.
     fault.tags.emplace_back(kAssessTag);
-    ERNSTFALL_TRY(const AssessPlan alone, plan_assessment({fault}, cluster));
-    if (alone.scenarios.empty())
-      return fail(Errc::usage, "--scenario {}: no class rests on that fault; --dry-run lists those",
-                  fault.name);
+    choice.named.push_back(fault.name);
     std::erase_if(choice.scenarios, [&](const Scenario& one) { return one.name == fault.name; });
     choice.scenarios.push_back(std::move(fault));
   }
@@ -206,8 +204,12 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   };
   const bool wants_all = contains(suite.wanted, kAllFaults);
   if (wants_all && choice.scenarios.empty()) return none();
-  ERNSTFALL_TRY(const AssessPlan plan, plan_assessment(choice.scenarios, cluster));
+  ERNSTFALL_TRY(AssessPlan plan, plan_assessment(choice.scenarios, cluster));
   if (wants_all && plan.scenarios.empty()) return none();
+  for (const Scenario& one : choice.scenarios)
+    if (contains(choice.named, one.name) &&
+        !contains(plan.scenarios, &PlannedScenario::scenario, &one))
+      plan.scenarios.push_back({&one, {}});
   if (!suite.dry_run) ERNSTFALL_CHECK(check_consent(cluster, suite.consent));
   ERNSTFALL_TRY(RunTable table, recall(suite.runs, cluster.name, suite.folder, suite.dry_run));
   const std::vector<RunSummary> past = assessable(table.runs);

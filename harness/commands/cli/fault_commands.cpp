@@ -16,7 +16,8 @@ void add_run(const Commands& commands) {
       run_scenarios, {"run", "run scenarios and report what happened",
                       "kill-prod --cluster home.yaml --dry-run", kVerdict, Dirt::possible});
   command->add_option("scenarios", options->files,
-                      "names (see `ernstfall list scenarios`) or files");
+                      "names (see `ernstfall list scenarios`) or files; `basics`: a power cut, a "
+                      "partition, a full disk and a slow link");
   add_run_options(*command, *options, "read the nodes and print every command, but change nothing");
   add_primary_option(*command, options->consent);
   command->add_option("--seed", options->seed,
@@ -49,8 +50,8 @@ void add_assess(const Commands& commands) {
   add_run_options(*command, *options, "list the missing runs and what they would cost");
   add_scenarios_option(*command, options->scenarios);
   command->add_option("--scenario", options->wanted,
-                      "faults to inject, by name or file; `nightly`: those of nightly runs; `all`: "
-                      "those that a class needs (default: none)");
+                      "faults to inject, by name or file; `basics`: as for `run`; `nightly`: those "
+                      "of nightly runs; `all`: those that a class needs (default: none)");
 }
 
 void add_night(const Commands& commands) {

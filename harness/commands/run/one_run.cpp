@@ -108,6 +108,17 @@ void RunRequest::refresh_status_page() const {
     refresh_status(page.parent_path(), output.language);
 }
 
+void RunRequest::print_status(const std::string& cluster) const {
+  const std::filesystem::path page = status_page();
+  if (page.empty() || output.view().format != Format::console) return;
+  const Result<RunTable> table = recall(page.parent_path(), cluster);
+  warn_on(table);
+  if (!table) return;
+  const Document screen = first_screen_of(status_now(page.parent_path(), *table), output.view());
+  fmt::print(output.to, "\n{}", write_page(screen, output.view()));
+  output.print_path(page);
+}
+
 Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
                          const RunRequest& request, const std::stop_token& stop) {
   const auto progress = make_console_progress();

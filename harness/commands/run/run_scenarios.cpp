@@ -8,6 +8,7 @@
 #include "harness/commands/run/suite_run.h"
 #include "harness/execution/run/guards/expected_targets.h"
 #include "harness/execution/suite/suite.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/input/cluster/roles.h"
 #include "harness/input/cluster/stored_cluster.h"
@@ -23,6 +24,17 @@ Status take_repeat(const ScenariosRequest& options, Scenario& scenario) {
   const auto repeat = parse_repeat(options.repeat);
   if (!repeat) return fail(Errc::usage, "--repeat {}", repeat.error().what);
   scenario.repeat = *repeat;
+  return {};
+}
+
+Status add_scenarios(const Argv& files, const ScenariosRequest& options,
+                     std::vector<Scenario>& scenarios) {
+  for (const std::string& file : files) {
+    ERNSTFALL_TRY(Scenario scenario, read_scenario(file, options.cluster.file));
+    if (options.only_rehearses) ERNSTFALL_CHECK(check_only_rehearses(scenario));
+    ERNSTFALL_CHECK(take_repeat(options, scenario));
+    scenarios.push_back(std::move(scenario));
+  }
   return {};
 }
 
@@ -54,14 +66,16 @@ Result<ExitCode> run_scenarios(const ScenariosRequest& options) {
     return fail(Errc::usage,
                 "which scenario? expected a file, or a name: ernstfall list scenarios");
   // All files are read before the first node is touched: a typo in the last one costs nothing.
+  Argv files = options.files;
+  const bool wants_basics = take_basics_tag(files, options.cluster.file);
   std::vector<Scenario> scenarios;
-  for (const std::string& file : options.files) {
-    ERNSTFALL_TRY(Scenario scenario, read_scenario(file, options.cluster.file));
-    if (options.only_rehearses) ERNSTFALL_CHECK(check_only_rehearses(scenario));
-    ERNSTFALL_CHECK(take_repeat(options, scenario));
-    scenarios.push_back(std::move(scenario));
-  }
+  ERNSTFALL_CHECK(add_scenarios(files, options, scenarios));
   ERNSTFALL_TRY(Cluster cluster, vetted(open_cluster(options.cluster), options));
+  if (wants_basics) {
+    ERNSTFALL_TRY(Argv basics, basics_for(with_primary(cluster, options.consent.primary)));
+    std::erase_if(basics, [&files](const std::string& name) { return contains(files, name); });
+    ERNSTFALL_CHECK(add_scenarios(basics, options, scenarios));
+  }
   for (const Scenario& scenario : scenarios)
     ERNSTFALL_CHECK(scenario_for(scenario, with_primary(cluster, options.consent.primary)));
   if (!options.dry_run) ERNSTFALL_CHECK(check_consent(cluster, options.consent));
@@ -79,6 +93,7 @@ Result<ExitCode> run_scenarios(const ScenariosRequest& options) {
     worst = worse(worst, code);
     if (stop.stop_requested() || code == ExitCode::dirty) break;
   }
+  if (wants_basics && !options.dry_run) options.print_status(cluster.name);
   return worst;
 }
 

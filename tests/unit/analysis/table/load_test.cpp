@@ -241,6 +241,8 @@ TEST_F(RunFolders, ARunProvesTheSameScenarioOnTheSameInventory) {
   EXPECT_FALSE(proven(run.scenario, with("inventory: image", "another")));
   EXPECT_FALSE(proven(run.scenario, Installed())) << "it is not known what is installed";
   Scenario changed = run.scenario;
+  changed.tags.emplace_back("new");
+  EXPECT_TRUE(proven(changed, same));
   changed.faults.front().hold += std::chrono::seconds(1);
   EXPECT_FALSE(proven(changed, same));
   changed = run.scenario;

@@ -266,8 +266,12 @@ TEST_F(NightsKey, AssessInjectsOnlyWhatIsNamed) {
               AllOf(HasSubstr("no fault is injected"), HasSubstr("--scenario all would run"),
                     HasSubstr("users cut off")));
   EXPECT_THAT(refusal("", {"assess", "--scenario", "kill-prd"}), HasSubstr("did you mean"));
-  EXPECT_THAT(refusal("", {"assess", "--scenario", "delay-home-link"}),
-              HasSubstr("no class rests on"));
+  EXPECT_THAT(injected("", {"delay-home-link"}), ElementsAre("rehearsal", "delay-home-link"));
+  EXPECT_THAT(injected("", {"basics"}),
+              testing::UnorderedElementsAre("rehearsal", "kill-prod", "fill-disk-prod",
+                                            "throttle-home-link"));
+  EXPECT_THAT(dry_run("", {"assess", "--scenario", "basics"}).err,
+              HasSubstr("without partition-load: {ingress}: cluster home has no node"));
 }
 
 }  // namespace
