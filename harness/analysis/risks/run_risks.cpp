@@ -83,7 +83,8 @@ void add_power_cuts(const Runs& all, Risks& risks) {
     else if (own.takes_no_uploads > 0)
       add(RiskWeight::does_not_start,
           {Msg::risk_no_uploads, {CountValue{cuts.takes_no_uploads}, known}}, Msg::do_find_cure);
-    else if (lost > 0 && !is_accepted(run->accepted))
+    // No limit of a rehearsal is about its cuts, so accepting one does not accept their loss.
+    else if (lost > 0 && (run->rehearsal || !is_accepted(run->accepted)))
       add(RiskWeight::loses_uploads,
           acknowledged > 0 ? Text(Msg::risk_cut_loses, {CountValue{lost}, CountValue{acknowledged}})
                            : Text(Msg::risk_cut_loses_some, {CountValue{lost}}),

@@ -227,6 +227,12 @@ TEST(BadNews, AnAcceptanceHidesNeitherWorseNewsNorAViolation) {
               ElementsAre(RiskWeight::does_not_start, RiskWeight::fails_test));
 }
 
+TEST(BadNews, AnAcceptedRehearsalStillTellsWhatItsCutsLost) {
+  Home home = home_with(kLosesUploads);
+  home.table.runs.back().accepted.emplace().state = Acceptance::State::holds;
+  EXPECT_THAT(pluck(home.risks(), &Risk::weight), ElementsAre(RiskWeight::loses_uploads));
+}
+
 TEST(BadNews, AnOutageIsShownAsWideAsItWasSeenEvenWithoutAVerdict) {
   Home home;
   RunSummary& run = home.add("throttle");
