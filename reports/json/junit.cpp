@@ -5,6 +5,7 @@
 #include <pugixml.hpp>
 #include <sstream>
 
+#include "harness/analysis/run/json/result.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_sections.h"

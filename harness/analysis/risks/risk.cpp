@@ -3,7 +3,6 @@
 
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/stored.h"
-#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
 namespace {

@@ -9,10 +9,10 @@
 
 #include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/lang/named.h"
+#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
 
-struct AcceptedRisk;
 struct RunSummary;
 struct Survey;
 

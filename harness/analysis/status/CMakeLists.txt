@@ -1,1 +1,1 @@
-ernstfall_module(status ernstfall_analysis ernstfall_limits ernstfall_faults)
+ernstfall_module(status ernstfall_analysis ernstfall_cluster ernstfall_limits ernstfall_faults)

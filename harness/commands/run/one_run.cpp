@@ -108,10 +108,10 @@ void RunRequest::refresh_status_page() const {
     refresh_status(page.parent_path(), output.language);
 }
 
-void RunRequest::print_status(const std::string& cluster) const {
+void RunRequest::print_status(const std::string& cluster_name) const {
   const std::filesystem::path page = status_page();
   if (page.empty() || output.view().format != Format::console) return;
-  const Result<RunTable> table = recall(page.parent_path(), cluster);
+  const Result<RunTable> table = recall(page.parent_path(), cluster_name);
   warn_on(table);
   if (!table) return;
   const Document screen = first_screen_of(status_now(page.parent_path(), *table), output.view());

@@ -36,7 +36,7 @@ struct RunRequest {
 
   std::filesystem::path status_page() const;  // empty: there is none
   void refresh_status_page() const;
-  void print_status(const std::string& cluster) const;  // the first screen of that page
+  void print_status(const std::string& cluster_name) const;  // the first screen of that page
   RunOptions options(const Cluster& on, const Scenario& scenario) const;  // `on` must outlive them
 };
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "embedded/commands.h"
 #include "harness/analysis/run/recovery/settings.h"
 #include "harness/analysis/twin/twin.h"
 #include "harness/commands/launch/cluster_option.h"
